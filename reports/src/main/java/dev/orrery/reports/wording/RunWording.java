@@ -136,6 +136,7 @@ public final class RunWording {
             case STILL_FAILS_IN_A_SIMILAR_RUN -> "still fails " + check + " in a similar run";
             case FAILS_DIFFERENTLY -> "still fails";
             case FIXED -> "no longer fails " + check;
+            case WEAK_EVIDENCE -> "passes " + check + ", but the evidence of a fix is weak";
             case NO_LONGER_APPLIES -> "no longer applies";
         };
     }

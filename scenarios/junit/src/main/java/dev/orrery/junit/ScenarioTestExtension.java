@@ -212,7 +212,7 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
             Scenario similar = replay.similar();
             if (similar != null) {
                 throw new SimilarFailure(state, similar);
-            } else if (replay.outcome() != CaseReplay.Outcome.FIXED) {
+            } else if (replay.outcome().verdict() != Verdict.PASS) {
                 throw new TestAbortedException(
                         "the case no longer applies, so it cannot show a fix:  " + replay.reason());
             }

@@ -1,6 +1,5 @@
 package dev.orrery.junit;
 
-import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.run.Breakpoint;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.seeds.SeedRange;
@@ -14,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of a test run: system properties or, for build tools that do not pass these on, environment variables. */
 final class Settings {
@@ -84,8 +84,8 @@ final class Settings {
     }
 
     /** Returns the number of neighbours, and of original seeds, to try when a saved case passes. */
-    static int similarRuns() {
-        return get("orrery.similar", Integer::parseUnsignedInt).orElse(SimilarRuns.DEFAULT_RUNS);
+    static @Nullable Integer similarRuns() {
+        return get("orrery.similar", Integer::parseUnsignedInt).orElse(null);
     }
 
     /** Returns the folder for failed runs. */

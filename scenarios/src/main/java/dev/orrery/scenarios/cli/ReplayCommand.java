@@ -71,8 +71,8 @@ final class ReplayCommand extends Subcommand {
             paramLabel = "N",
             description =
                     "The maximum number of neighbours, and of original seeds, to try when a case passes. Default: "
-                            + SimilarRuns.DEFAULT_RUNS + ", or " + SavedCaseReplay.SIMILAR_RUNS_OF_A_PROGRAM
-                            + " for real servers, scripts and WebAssembly.")
+                            + SimilarRuns.DEFAULT_RUNS + ", or " + SimilarRuns.RUNS_OF_A_PROGRAM
+                            + " for real servers, scripts and WebAssembly. A rare failure gets more seeds.")
     private @Nullable Integer similar;
 
     @Option(names = "--json", description = "Print the result as JSON instead of text.")

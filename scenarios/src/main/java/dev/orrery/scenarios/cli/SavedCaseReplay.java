@@ -10,7 +10,6 @@ import dev.orrery.scenarios.corpus.CaseReplay.Outcome;
 import dev.orrery.scenarios.corpus.Corpus;
 import dev.orrery.scenarios.corpus.InvalidCaseException;
 import dev.orrery.scenarios.corpus.SavedCase;
-import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
@@ -33,8 +32,6 @@ import org.jspecify.annotations.Nullable;
  */
 record SavedCaseReplay(
         CommandOutput output, ReplayReport report, @Nullable Integer similar) {
-    /** The default number of similar runs for a system that starts operating-system processes in each run. */
-    static final int SIMILAR_RUNS_OF_A_PROGRAM = 10;
 
     /** Runs the cases, and returns the exit code. */
     int run(List<Path> files, Interruption interruption) throws IOException {
@@ -44,7 +41,7 @@ record SavedCaseReplay(
                 ProgressDisplay display = output.progress();
                 CaseReplay replay = CaseReplay.of(
                         saved,
-                        similarRuns(saved),
+                        similar,
                         interruption.cancelling(
                                 isSlow(saved) ? display.ofSearch("similar runs") : display.ofShortJob("similar runs")));
                 display.end();
@@ -69,13 +66,15 @@ record SavedCaseReplay(
     }
 
     private void print(Verdict verdict, int cases) {
+        long weak = report.count(Outcome.WEAK_EVIDENCE);
         long failing = report.count(Verdict.FAIL);
         long inapplicable = report.count(Verdict.INCONCLUSIVE);
         String heading = verdict == Verdict.INCONCLUSIVE
                 ? output.symbols().uncertain("UNKNOWN")
                 : output.symbols().verdict(verdict);
         output.print(List.of(heading + "  " + Format.count(cases, "case") + ": " + failing
-                + (failing == 1 ? " still fails, " : " still fail, ") + report.count(Verdict.PASS) + " fixed, "
+                + (failing == 1 ? " still fails, " : " still fail, ") + (report.count(Verdict.PASS) - weak) + " fixed, "
+                + (weak == 0 ? "" : weak + " with weak evidence, ")
                 + inapplicable
                 + (inapplicable == 1 ? " no longer applies" : " no longer apply")));
     }
@@ -113,13 +112,6 @@ record SavedCaseReplay(
         } catch (FolderException failed) {
             return String.valueOf(failed.getMessage());
         }
-    }
-
-    private int similarRuns(SavedCase saved) {
-        if (similar != null) {
-            return similar;
-        }
-        return isSlow(saved) ? SIMILAR_RUNS_OF_A_PROGRAM : SimilarRuns.DEFAULT_RUNS;
     }
 
     private static boolean isSlow(SavedCase saved) {

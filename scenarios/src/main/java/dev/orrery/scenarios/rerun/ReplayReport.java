@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.rerun;
 
+import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.sweep.JUnitReport;
@@ -24,8 +25,18 @@ public final class ReplayReport {
      * @param message details; may be empty
      */
     public void add(String name, Verdict verdict, Enum<?> outcome, String message) {
-        items.add(
-                new Item(name, verdict, outcome.name().toLowerCase(Locale.ROOT).replace('_', '-'), message));
+        items.add(new Item(name, verdict, word(outcome), message));
+    }
+
+    private static String word(Enum<?> outcome) {
+        return outcome.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** Returns the number of cases with an outcome. */
+    public long count(CaseReplay.Outcome outcome) {
+        return items.stream()
+                .filter(item -> item.outcome().equals(word(outcome)))
+                .count();
     }
 
     /** Returns the number of runs and cases with a verdict. */

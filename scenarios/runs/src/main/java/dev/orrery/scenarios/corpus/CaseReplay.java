@@ -44,22 +44,26 @@ public record CaseReplay(
         FAILS_DIFFERENTLY,
         /** Neither the case nor a similar run fails. */
         FIXED,
+        /** No run fails, but the failure was too rare for that to show a fix. */
+        WEAK_EVIDENCE,
         /** A fault or message that the case names did not occur, or the similar runs did not decide: the state of the bug is unknown. */
         NO_LONGER_APPLIES;
 
         /** Returns the verdict on a regression test with this outcome. */
         public Verdict verdict() {
-            return this == FIXED ? Verdict.PASS : this == NO_LONGER_APPLIES ? Verdict.INCONCLUSIVE : Verdict.FAIL;
+            return this == FIXED || this == WEAK_EVIDENCE
+                    ? Verdict.PASS
+                    : this == NO_LONGER_APPLIES ? Verdict.INCONCLUSIVE : Verdict.FAIL;
         }
     }
 
     /**
      * Runs a case again and, if it does not fail, similar runs.
      *
-     * @param similarRuns the maximum number of neighbours, and of seeds of the original scenario
+     * @param similarRuns the maximum number of neighbours, and of seeds of the original scenario; null to follow the case's failure rate
      * @param progress receives the number of runs; if it cancels them, the state of the bug is unknown
      */
-    public static CaseReplay of(SavedCase saved, int similarRuns, Progress progress) {
+    public static CaseReplay of(SavedCase saved, @Nullable Integer similarRuns, Progress progress) {
         Subject subject = saved.subject();
         if (subject == null) {
             return new CaseReplay(Outcome.NO_LONGER_APPLIES, saved.problem(), null);
@@ -117,7 +121,8 @@ public record CaseReplay(
         // A fix often changes the messages that a case pins, but the original scenario still tests the bug.
         boolean isFixed = (reasons.isEmpty() || similar.hasOriginPassed()) && !similar.isUndecided();
         reasons.add(similar.describe());
-        return new CaseReplay(isFixed ? Outcome.FIXED : Outcome.NO_LONGER_APPLIES, String.join("; ", reasons), null);
+        Outcome passed = similar.isWeak() ? Outcome.WEAK_EVIDENCE : Outcome.FIXED;
+        return new CaseReplay(isFixed ? passed : Outcome.NO_LONGER_APPLIES, String.join("; ", reasons), null);
     }
 
     /** Returns whether a failure is that of a case. Another version may report the same violation in other words. */

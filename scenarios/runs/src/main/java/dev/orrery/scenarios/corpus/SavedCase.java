@@ -13,6 +13,7 @@ import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.shrink.OperationComments;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.random.Seed;
@@ -76,7 +77,8 @@ public record SavedCase(
                 Codec.hexadecimal(shrunk.run().result().extent().digest()) + " ("
                         + shrunk.run().result().extent().events() + " events, orrery "
                         + Version.current().stamp() + ")");
-        text.append(shrunk.subject().text()).append(COMMENT).append("last events:\n");
+        String scenario = OperationComments.scenario(shrunk);
+        text.append(scenario).append(COMMENT).append("last events:\n");
         List<String> story = Story.of(shrunk.run().trace());
         story.subList(Math.max(0, story.size() - STORY_LINES), story.size())
                 .forEach(line -> text.append(STORY_LINE).append(line).append('\n'));
@@ -85,8 +87,9 @@ public record SavedCase(
                 .orElseGet(() -> new Origin(
                         ScenarioWriter.write(shrunk.original().scenario().withExpectedFailure(Optional.empty())),
                         shrunk.originalSeed(),
-                        true));
-        return text.append(origin.comments(shrunk.subject().text())).toString();
+                        true,
+                        shrunk.rate()));
+        return text.append(origin.comments(scenario)).toString();
     }
 
     /** Returns the text for a case that is kept with a project. Its path to the project is relative, so that it works in every checkout. */

@@ -23,6 +23,7 @@ import java.util.List;
  * @param original the scenario that was shrunk
  * @param originalSeed the seed with which it failed
  * @param otherMisses the other thresholds that the original run missed, which shrinking does not preserve
+ * @param rate how often other seeds of the original scenario fail
  */
 public record ShrinkResult(
         Signature signature,
@@ -36,7 +37,8 @@ public record ShrinkResult(
         boolean atFixedPoint,
         Subject original,
         Seed originalSeed,
-        List<RunResult.Threshold> otherMisses) {
+        List<RunResult.Threshold> otherMisses,
+        FailureRate rate) {
 
     /** Keeps copies of the lists. */
     public ShrinkResult {

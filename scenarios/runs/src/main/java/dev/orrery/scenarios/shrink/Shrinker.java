@@ -54,6 +54,7 @@ public final class Shrinker {
     private final Oracle oracle;
     private final Subject original;
     private final Scenario origin;
+    private final int maxRuns;
     private final Listener listener;
     private final List<ShrinkResult.Step> steps = new ArrayList<>();
 
@@ -87,7 +88,8 @@ public final class Shrinker {
         }
     }
 
-    private Shrinker(Oracle oracle, Subject original, Listener listener) {
+    private Shrinker(Oracle oracle, Subject original, int maxRuns, Listener listener) {
+        this.maxRuns = maxRuns;
         this.oracle = oracle;
         this.original = original;
         this.origin = original.scenario();
@@ -110,7 +112,7 @@ public final class Shrinker {
             return Optional.empty();
         }
         Oracle oracle = new Oracle(wanted.get(), seed, first, maxRuns, listener);
-        Shrinker shrinker = new Shrinker(oracle, subject, listener);
+        Shrinker shrinker = new Shrinker(oracle, subject, maxRuns, listener);
         return Optional.of(shrinker.shrink(first, seed));
     }
 
@@ -192,6 +194,7 @@ public final class Shrinker {
         Subject subject = original.with(least);
         Seed found = least.seed().orElse(seed);
         FinishedRun last = Runs.run(subject, found, RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)));
+        Progress measuring = (done, total) -> listener.report(Math.min(maxRuns, oracle.runs() + done), maxRuns);
         return new ShrinkResult(
                 oracle.wanted(),
                 found,
@@ -204,6 +207,12 @@ public final class Shrinker {
                 !oracle.endedEarly(),
                 original,
                 seed,
-                oracle.wanted().otherMisses(first.result()));
+                oracle.wanted().otherMisses(first.result()),
+                FailureRate.measure(
+                        original,
+                        seed,
+                        oracle.wanted().check(),
+                        maxRuns,
+                        measuring.cancelledWhen(listener::isCancelled)));
     }
 }

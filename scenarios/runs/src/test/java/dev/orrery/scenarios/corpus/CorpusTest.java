@@ -69,10 +69,22 @@ final class CorpusTest {
                 one.atFixedPoint(),
                 one.original(),
                 one.originalSeed(),
-                one.otherMisses());
+                one.otherMisses(),
+                one.rate());
         corpus.save(one, "brittle");
         corpus.save(other, "brittle");
         assertEquals(2, corpus.files().size());
+    }
+
+    @Test
+    void savedCaseDescribesItsOperations() throws Exception {
+        assertEquals(
+                List.of("c2/1, # 5ms read of key 0"),
+                saved("overtaking")
+                        .lines()
+                        .filter(line -> line.contains(", # "))
+                        .map(String::strip)
+                        .toList());
     }
 
     @Test
