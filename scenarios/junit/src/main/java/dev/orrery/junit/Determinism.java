@@ -31,13 +31,13 @@ final class Determinism {
         Path trace = TemporaryFiles.create("trace", ".jsonl");
         try {
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(trace), 1 << 16)) {
-                method.call(method.trial(seed, options.recording(new Recording.Stream(out, false, false))));
+                method.callAmongSeeds(method.trial(seed, options.recording(new Recording.Stream(out, false, false))));
             } catch (AssertionError changed) {
                 throw new BrokenRuleError(String.valueOf(changed.getMessage()), changed.getStackTrace());
             }
             try (TraceComparison comparison = new TraceComparison(trace)) {
                 Trial again = method.trial(seed, options.recording(new Recording.Stream(comparison, false, false)));
-                method.call(again);
+                method.callAmongSeeds(again);
                 Different difference = comparison.difference();
                 if (difference != null) {
                     throw new BrokenRuleError(describe(difference, again.classes()));

@@ -1,12 +1,15 @@
 package dev.orrery.junit;
 
-import dev.orrery.scenarios.coverage.SituationCalls;
+import dev.orrery.junit.Trial.Played;
+import dev.orrery.scenarios.coverage.ReachableCode;
+import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,12 +44,42 @@ final class PassedSeeds {
 
     private long virtualNanos;
 
+    /** By seed, the reason why a variation of a hunt tested nothing. */
+    private final Map<String, String> idle = new TreeMap<>();
+
+    private final Set<String> notVaried = new TreeSet<>();
+    private final Set<String> skipped = new TreeSet<>();
+
     /** Adds the runs of a seed that passed. */
     synchronized void add(Trial trial) {
         if (seeds++ == 0) {
-            notReached.addAll(SituationCalls.in(trial.classes()));
+            notReached.addAll(ReachableCode.in(trial.classes()).situations());
         }
-        trial.played().forEach(played -> add(played.run()));
+        for (Played played : trial.played()) {
+            add(played.run());
+            if (played.subject().scenario().hunt()) {
+                HuntScope scope = HuntScope.of(played.subject().scenario());
+                notVaried.addAll(scope.set());
+                notVaried.addAll(scope.fixed());
+                skipped.addAll(scope.skipped());
+                if (played.run().isUntested()) {
+                    addIdle(played.run().result().source().seed(), "no fault had an effect");
+                }
+            }
+        }
+    }
+
+    synchronized void addIdle(Seed seed, String reason) {
+        idle.putIfAbsent(seed.brief(), reason);
+    }
+
+    /** Throws an {@link AssertionError} if too few variations of a hunt tested anything. */
+    synchronized void requireEnoughVariations() {
+        if (!HuntScope.isEnough(seeds - idle.size(), seeds)) {
+            Map.Entry<String, String> first = idle.entrySet().iterator().next();
+            throw new AssertionError(idle.size() + " of " + Counted.of(seeds, "variation")
+                    + " tested nothing, such as seed " + first.getKey() + ": " + first.getValue());
+        }
     }
 
     private void add(FinishedRun run) {
@@ -92,6 +125,15 @@ final class PassedSeeds {
                 + " and " + Counted.of(faults, "fault"));
         expectations.forEach((kind, counts) -> counts.forEach((what, count) ->
                 lines.add("  " + kind + " \"" + what + "\": " + EXPECTATIONS.get(kind) + " " + Counted.times(count))));
+        if (!idle.isEmpty()) {
+            lines.add("  " + Counted.of(idle.size(), "variation") + " tested nothing");
+        }
+        if (!notVaried.isEmpty()) {
+            lines.add("  not varied: " + String.join(", ", notVaried));
+        }
+        if (!skipped.isEmpty()) {
+            lines.add("  not checked in variations: " + String.join(", ", skipped));
+        }
         warnings.lines(runs).forEach(warning -> lines.add("  warning: " + warning));
         notReached.removeAll(reached);
         notReached.forEach(situation -> lines.add("  never reached: " + situation));

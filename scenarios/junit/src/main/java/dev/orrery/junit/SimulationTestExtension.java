@@ -30,7 +30,10 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         Optional<Failure> failure = SeedSearch.firstFailure(seeds, !method.sharesInstances(), (index, seed, thread) -> {
             Trial trial = method.trial(seed, Settings.options(thread));
             try {
-                method.call(trial);
+                AssertionError idle = method.callAmongSeeds(trial);
+                if (idle != null) {
+                    passed.addIdle(seed, String.valueOf(idle.getMessage()));
+                }
             } finally {
                 if (index == 0) {
                     requireNoForbiddenCalls(trial, method, List.of(settings.allowedCalls()));
@@ -48,6 +51,7 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         if (failure.isPresent()) {
             throw failed(failure.get(), method);
         }
+        passed.requireEnoughVariations();
         // Fewer seeds than the test asks for may well miss a rare state.
         if (!passed.neverTrue().isEmpty() && seeds.size() >= settings.seeds()) {
             throw new AssertionError(

@@ -130,6 +130,20 @@ final class TestMethod {
         return !shared.isEmpty();
     }
 
+    /** Calls the method for one of many seeds. Returns why the run tested nothing if it is such a variation of a hunt, and otherwise null. */
+    @Nullable
+    AssertionError callAmongSeeds(Trial trial) throws Throwable {
+        try {
+            call(trial);
+            return null;
+        } catch (AssertionError failed) {
+            if (trial.isIdleVariation()) {
+                return failed;
+            }
+            throw failed;
+        }
+    }
+
     /** Calls the method with a trial or, if it takes a driver, as the script of that trial. */
     void call(Trial trial) throws Throwable {
         Constructor<?> driver = driver(method).orElse(null);

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
@@ -106,6 +107,7 @@ public final class Trial {
     private final List<UnaryOperator<Scenario>> edits = new ArrayList<>();
     private final List<Played> played = new ArrayList<>();
     private Catalog catalog = Catalog.onClassPath();
+    private boolean isIdleVariation;
 
     Trial(String name, String system, Seed seed, RunOptions options) {
         this.name = name;
@@ -393,6 +395,11 @@ public final class Trial {
         Subject subject = subject();
         FinishedRun run = Runs.run(subject, seed, options);
         played.add(new Played(subject, run, null));
+        isIdleVariation = subject.scenario().hunt()
+                && subject.scenario().expectedFailure().isEmpty()
+                && run.result().outcome().verdict() != Verdict.FAIL
+                && run.result().checks().stream()
+                        .noneMatch(check -> check.message().startsWith(CheckVerdict.THREW));
         if (!run.result().outcome().expected() && !run.result().outcome().interrupted()) {
             throw FailureText.error(run);
         }
@@ -401,7 +408,13 @@ public final class Trial {
                 && !run.result().outcome().interrupted()) {
             SuccessfulOperations.require(run.history(), mayNeverSucceed);
         }
+        isIdleVariation = false;
         return run;
+    }
+
+    /** Returns whether the last run was a variation that threw only because its faults blocked the requests. */
+    boolean isIdleVariation() {
+        return isIdleVariation;
     }
 
     /** Runs a test that drives the simulation step by step, instead of this trial's scenario. */

@@ -57,4 +57,19 @@ final class SeedsTest {
         assertTrue(failure.startsWith("seed 0x7 fails, and the 7 seeds before it pass: not this one"), failure);
         assertTrue(failure.endsWith("mvn test -Dtest='StoreTrials#failsFromSeed7On' -Dorrery.seed=0x7"), failure);
     }
+
+    @Test
+    void aHuntPassesWithAFewVariationsThatTestNothing() {
+        assertEquals(
+                "",
+                Launched.run(StoreTrials.class, "huntWhoseFirstSeedGetsNoResponse")
+                        .failure());
+    }
+
+    @Test
+    void aHuntFailsIfNoVariationTestsAnything() {
+        assertTrue(Launched.run(StoreTrials.class, "huntWithoutAnyResponse")
+                .failure()
+                .startsWith("3 of 3 "));
+    }
 }

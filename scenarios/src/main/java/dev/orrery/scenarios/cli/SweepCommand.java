@@ -67,7 +67,7 @@ import picocli.CommandLine.Parameters;
             " 0:all runs passed and all goals were reached, or only the expected check failed",
             " 1:a run failed, a goal was not reached, or an expected failure did not occur",
             " 2:the command line or the scenario is invalid, or a file cannot be written",
-            " 3:inconclusive: no run failed, but some had no verdict",
+            " 3:inconclusive: no run failed, but some had no verdict, or too few variations of a hunt tested anything",
             " 4:not deterministic: a failure did not reproduce with the same seed",
             "70:internal error in Orrery",
             "130:interrupted; the summary covers the seeds that were run"
@@ -143,14 +143,15 @@ final class SweepCommand extends Subcommand {
 
     @Option(
             names = "--coverage",
-            description = "Also list the faults and events that no run exercised, with YAML lines that you can add"
-                    + " to the scenario.")
+            description =
+                    "Also list the faults, events and message types that no run exercised, with YAML lines that you can add"
+                            + " to the scenario.")
     private boolean coverage;
 
     @Option(
             names = "--hunt",
             description =
-                    "Randomly vary the faults, load, network and options for each seed. One failure of each kind is"
+                    "Randomly vary the faults, load, network, options and durations for each seed. One failure of each kind is"
                             + " shrunk and saved as a scenario, by default in the output directory.")
     private boolean hunt;
 

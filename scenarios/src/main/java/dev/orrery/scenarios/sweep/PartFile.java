@@ -14,6 +14,7 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.ResultJson;
@@ -96,7 +97,8 @@ public final class PartFile {
             Coverage coverage,
             Map<String, String> exercise,
             List<FaultWarnings.Row> faultWarnings,
-            long untested) {
+            long untested,
+            @Nullable HuntScope hunt) {
         static Results of(Tally tally) {
             Map<String, Limit> thresholds = new LinkedHashMap<>();
             tally.thresholds.rows().forEach((name, row) -> thresholds.put(name, Limit.of(row)));
@@ -111,7 +113,8 @@ public final class PartFile {
                     tally.coverage,
                     tally.exercise,
                     tally.faultWarnings.rows(),
-                    tally.untested);
+                    tally.untested,
+                    tally.hunt);
         }
 
         Tally tally() {
@@ -125,6 +128,7 @@ public final class PartFile {
             thresholds.forEach((name, limit) -> limit.addTo(tally.thresholds.row(name, limit.limit())));
             tally.coverage.add(coverage);
             exercise.forEach(tally::addExercise);
+            tally.hunt = hunt;
             faultWarnings.forEach(tally.faultWarnings::add);
             // Before 0.5.0, only a test of services could be untested, and a warning counted those runs.
             tally.untested = untested >= 0
@@ -149,7 +153,8 @@ public final class PartFile {
                 keys.key("coverage", Results::coverage, Coverage.CODEC, new Coverage()),
                 keys.key("exercise", Results::exercise, ReleasedNames.CHECKS.keysOf(TEXT), Map.of()),
                 keys.key("faultWarnings", Results::faultWarnings, list(object(PartFile::faultWarning)), List.of()),
-                keys.key("untested", Results::untested, NUMBER, -1L));
+                keys.key("untested", Results::untested, NUMBER, -1L),
+                keys.optional("hunt", Results::hunt, SummaryJson.HUNT));
     }
 
     private static FaultWarnings.Row faultWarning(Keys<FaultWarnings.Row> keys) {

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.scenarios.coverage.CoverageLog;
+import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
@@ -22,6 +23,7 @@ public final class SeedRun {
      * @return false if the run was cancelled; then nothing is added
      */
     public static boolean add(Subject subject, Seed seed, Tally tally, Progress progress) {
+        tally.hunt = subject.scenario().hunt() ? HuntScope.of(subject.scenario()) : null;
         SituationLog log = new SituationLog();
         CoverageLog coverage = new CoverageLog();
         RunOptions options =

@@ -2,6 +2,8 @@ package dev.orrery.scenarios.sweep;
 
 import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.coverage.Holes;
+import dev.orrery.scenarios.hunt.HuntScope;
+import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The summary of a sweep, or of the part that was run. It is determined by scenario, seeds and version, and does not
@@ -52,7 +55,16 @@ public final class Summary {
         if (!words.isEmpty()) {
             return Verdict.FAIL;
         }
-        if (expectsFailure() ? shown() == 0 : inconclusive() > 0) {
+        // The faults of a hunt excuse a run without a verdict, but not a check that throws.
+        if (hunt() != null
+                && !expectsFailure()
+                && doubts().stream().noneMatch(doubt -> doubt.message().startsWith(CheckVerdict.THREW))) {
+            if (!HuntScope.isEnough(tested(), seeds())) {
+                words.add("only " + Counted.grouped(tested()) + " of " + Counted.of(seeds(), "variation")
+                        + " tested anything");
+                return Verdict.INCONCLUSIVE;
+            }
+        } else if (expectsFailure() ? shown() == 0 : inconclusive() > 0) {
             words.add(Counted.of(inconclusive(), "run") + " had no verdict");
             return Verdict.INCONCLUSIVE;
         }
@@ -66,6 +78,11 @@ public final class Summary {
     /** Returns the state of the sweep. */
     Part part() {
         return part;
+    }
+
+    /** Returns the scope of the hunt; null if the runs are not variations. */
+    public @Nullable HuntScope hunt() {
+        return tally().hunt;
     }
 
     /** Returns the plan of the sweep. */
@@ -292,7 +309,7 @@ public final class Summary {
     }
 
     /** Returns the number of the other passed seeds, on which the estimates rest. */
-    long tested() {
+    public long tested() {
         return passed() - seedsWithoutFaults();
     }
 }

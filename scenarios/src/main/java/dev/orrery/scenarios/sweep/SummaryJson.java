@@ -16,6 +16,7 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.ResultJson;
 import java.io.Writer;
 import java.util.LinkedHashMap;
@@ -27,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The document {@code summary.json}. The same seeds give the same bytes, except for the speed at the end. */
 public final class SummaryJson {
+    static final Codec<HuntScope> HUNT = object(keys -> new HuntScope(
+            keys.key("setOptions", HuntScope::set, list(TEXT)),
+            keys.key("fixedOptions", HuntScope::fixed, list(TEXT)),
+            keys.key("skippedChecks", HuntScope::skipped, list(TEXT))));
+
     private static final Document<SummaryJson> DOCUMENT = new Document<>("orrery-sweep", 1, SummaryJson::keys);
 
     private final Summary summary;
@@ -115,6 +121,7 @@ public final class SummaryJson {
         keys.written("faultWarnings", Summary::faultWarnings, list(ResultJson.FAULT_WARNING));
         keys.written("warnings", Summary::warnings, list(TEXT));
         keys.written("untested", Summary::seedsWithoutFaults, NUMBER);
+        keys.written("hunt", Summary::hunt, HUNT);
         keys.written("thresholds", Summary::thresholds, list(object(SummaryJson::threshold)));
         keys.written("faults", summary -> faults(summary, row -> !row.isPair()), list(object(SummaryJson::fault)));
         keys.written("pairs", summary -> faults(summary, FaultTable.Row::isPair), list(object(SummaryJson::pair)));

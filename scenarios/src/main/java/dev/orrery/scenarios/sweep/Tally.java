@@ -1,21 +1,23 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.scenarios.coverage.Coverage;
+import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.OperationCounts;
-import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The accumulated results of many runs, in bounded memory: sums, smallest seeds, and samples. Tallies of different
@@ -41,6 +43,10 @@ public final class Tally {
 
     /** The number of runs that passed without testing any of the scenario's faults. */
     long untested;
+
+    /** The scope of the hunt; null if the runs are not variations. */
+    @Nullable
+    HuntScope hunt;
 
     private long passed;
     private long shown;
@@ -157,19 +163,19 @@ public final class Tally {
 
     private static Group doubt(RunResult result, long seed) {
         long length = result.extent().events();
-        for (CheckVerdict check : result.checks()) {
-            if (check.verdict() == Verdict.INCONCLUSIVE) {
-                return Group.of(Signature.of(check, result.system()), seed, check.message(), length);
-            }
-        }
-        RunOutcome outcome = result.outcome();
-        return Group.of(new Signature(RUN, outcome.reason()), seed, outcome.reason(), length);
+        String reason = result.outcome().reason();
+        return result.checks().stream()
+                .filter(check -> check.verdict() == Verdict.INCONCLUSIVE)
+                .min(Comparator.comparing(check -> !check.message().startsWith(CheckVerdict.THREW)))
+                .map(check -> Group.of(Signature.of(check, result.system()), seed, check.message(), length))
+                .orElseGet(() -> Group.of(new Signature(RUN, reason), seed, reason, length));
     }
 
     /** Adds the runs of other seeds. */
     void add(Tally others) {
         add(others.sums());
         untested += others.untested;
+        hunt = hunt == null ? others.hunt : hunt;
         failures.add(others.failures);
         doubts.add(others.doubts);
         others.goals.forEach(this::add);

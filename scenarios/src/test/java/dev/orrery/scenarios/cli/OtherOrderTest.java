@@ -126,7 +126,7 @@ final class OtherOrderTest {
                 .split(" +", 3)[1]);
         String text = Files.readString(saved);
         assertTrue(text.contains("\nscheduler: {name: pct, depth: 1, "), text);
-        assertTrue(text.contains("only: [c1/1]"), text);
+        assertTrue(text.matches("(?s).*only: \\[\\s+c1/1, #[^\n]*\\s+].*"), text);
         Outcome replayed = orrery("replay", cases);
         assertEquals(1, replayed.exitCode());
         assertTrue(replayed.out().contains("still fails unbroken, with the same digest"), replayed::out);

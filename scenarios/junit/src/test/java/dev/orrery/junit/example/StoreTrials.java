@@ -82,4 +82,24 @@ public final class StoreTrials {
 
     @ScenarioTest("../library/raft-leader-isolated.yaml")
     void bundledScenario(Trial trial) {}
+
+    @SimulationTest(seeds = 12)
+    void huntWhoseFirstSeedGetsNoResponse(Trial trial) {
+        hunt(trial, trial.seed().value() == 0 ? "1m" : "1ms");
+    }
+
+    @SimulationTest(seeds = 3)
+    void huntWithoutAnyResponse(Trial trial) {
+        hunt(trial, "1m");
+    }
+
+    private static void hunt(Trial trial, String latency) {
+        trial.servers(3, Store::new)
+                .clients(2, StoreClient::ofPrimary)
+                .withoutFaults()
+                .set("workload.mix.write", "0")
+                .set("network.latency", latency)
+                .hunt()
+                .run(Duration.ofSeconds(2));
+    }
 }

@@ -48,7 +48,9 @@ public final class Coverage {
         possibleFaults(scenario).forEach(kind -> add(new Cell(Aspect.FAULTS, kind), 0));
         system.roles().forEach(role -> add(new Cell(Aspect.ROLES, role), 0));
         system.events().forEach(event -> add(new Cell(Aspect.EVENTS, event.name()), 0));
-        SituationCalls.of(system.getClass()).forEach(situation -> add(new Cell(Aspect.SITUATIONS, situation), 0));
+        ReachableCode code = ReachableCode.of(system.getClass());
+        code.situations().forEach(situation -> add(new Cell(Aspect.SITUATIONS, situation), 0));
+        code.messages().forEach(type -> add(new Cell(Aspect.MESSAGES, type, "sent"), 0));
         system.options().forEach(option -> add(new Cell(Aspect.OPTIONS, option.name(), option.initial()), 0));
     }
 
@@ -93,7 +95,7 @@ public final class Coverage {
     /** Returns the names that never occurred with a certain second one. */
     List<String> without(Aspect aspect, String with) {
         return table(aspect).entrySet().stream()
-                .filter(row -> !row.getValue().containsKey(with))
+                .filter(row -> row.getValue().getOrDefault(with, 0L) == 0)
                 .map(Map.Entry::getKey)
                 .toList();
     }

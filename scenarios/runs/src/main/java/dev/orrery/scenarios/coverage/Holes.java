@@ -75,6 +75,7 @@ public final class Holes {
         found.addKinds();
         found.addClients();
         found.add("code", found.never(Aspect.SITUATIONS), "");
+        found.add("message types", coverage.without(Aspect.MESSAGES, "sent"), "");
         found.addLateMessages();
         found.addFates();
         found.addEvents();
@@ -160,7 +161,13 @@ public final class Holes {
         Map<String, String> remedies = new LinkedHashMap<>();
         remedies.put("lost", "network: {loss: 1%}");
         remedies.put("duplicated", "network: {duplicate: 1%}");
-        remedies.forEach((fate, remedy) -> add(fate + " messages", coverage.without(Aspect.MESSAGES, fate), remedy));
+        List<String> neverSent = coverage.without(Aspect.MESSAGES, "sent");
+        remedies.forEach((fate, remedy) -> add(
+                fate + " messages",
+                coverage.without(Aspect.MESSAGES, fate).stream()
+                        .filter(type -> !neverSent.contains(type))
+                        .toList(),
+                remedy));
     }
 
     /** Adds the kinds of faults that occurred, but never hit a node in a role that nodes had; the most frequent roles and kinds first. */

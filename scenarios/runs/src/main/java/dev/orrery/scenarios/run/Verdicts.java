@@ -84,7 +84,7 @@ final class Verdicts {
         try {
             found = interrupted ? null : CancellableCheck.result(check, simulation.history(), witness, progress);
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-            return unknown(name, "the check threw " + BrokenInvariant.describe(thrown));
+            return unknown(name, CheckVerdict.THREW + BrokenInvariant.describe(thrown));
         }
         if (found == null) {
             interrupted = true;

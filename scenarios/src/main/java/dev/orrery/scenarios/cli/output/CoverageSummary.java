@@ -28,7 +28,7 @@ final class CoverageSummary {
         List<String> lines = new ArrayList<>();
         lines.add("Coverage gaps in " + runs + " (the YAML line below a gap covers its first item)");
         for (Hole hole : holes.subList(0, Math.min(MAX_SHOWN, holes.size()))) {
-            lines.add(TextLayout.INDENT + TextLayout.padded(hole.what(), COLUMN) + names(hole));
+            lines.add(TextLayout.INDENT + TextLayout.padded(hole.what() + " ", COLUMN) + names(hole));
             if (!hole.remedy().isEmpty()) {
                 lines.add(TextLayout.INDENT + " ".repeat(COLUMN) + hole.remedy());
             }

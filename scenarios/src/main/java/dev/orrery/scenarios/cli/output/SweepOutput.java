@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.invocation.Reproduction;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.Group;
@@ -65,7 +66,9 @@ public record SweepOutput(CommandOutput output) {
         if (output.json()) {
             return;
         }
-        Stream.concat(summary.failures().stream(), summary.doubts().stream())
+        Stream.concat(
+                        summary.failures().stream(),
+                        summary.doubts().stream().filter(doubt -> summary.verdict() != Verdict.PASS))
                 .limit(1)
                 .map(Group::smallest)
                 .forEach(seed -> output.printField(

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli.output;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.reports.wording.RunCaveats;
+import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
@@ -48,6 +49,7 @@ public final class SweepSummary {
         text.addRequests();
         text.addGoals();
         text.addFaults();
+        text.addScope();
         text.addOutlook();
         return text.lines;
     }
@@ -72,9 +74,11 @@ public final class SweepSummary {
             return symbols.expectedFailure(summary.expectedFailures());
         }
         int untested = summary.notExercised().size();
+        long idle = summary.seeds() - summary.tested();
         return symbols.success("PASSED")
                 + INDENT
                 + Format.count(summary.seeds(), "seed")
+                + (summary.hunt() == null || idle == 0 ? "" : ", of which " + Format.count(idle) + " tested nothing")
                 + (summary.seedsWithoutFaults() == summary.seeds() ? ", but no fault had an effect" : "")
                 + (untested == 0 ? "" : " (" + Format.count(untested, "check") + " not exercised)");
     }
@@ -192,6 +196,24 @@ public final class SweepSummary {
 
     private static String seeds(FaultTable.Row row) {
         return Format.count(row.runs()) + (row.failed() == 0 ? "" : " (" + Format.count(row.failed()) + " failed)");
+    }
+
+    private void addScope() {
+        HuntScope hunt = summary.hunt();
+        if (hunt != null) {
+            addNames("not varied", hunt.set(), "set by the scenario");
+            addNames("not varied", hunt.fixed(), "no other value is declared safe");
+            addNames(
+                    "not checked",
+                    hunt.skipped(),
+                    "in variations, because the limits are meant for the scenario's own load and faults");
+        }
+    }
+
+    private void addNames(String field, List<String> names, String reason) {
+        if (!names.isEmpty()) {
+            addField(field, String.join(", ", names) + " (" + reason + ")");
+        }
     }
 
     private void addOutlook() {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-final class SituationCallsTest {
+final class ReachableCodeTest {
     /** Names two situations, in its own code and in that of a class that it uses. */
     private record Server(Host host) implements Process {
         @Override
@@ -36,6 +36,8 @@ final class SituationCallsTest {
 
     @Test
     void constantsOfAllClassesInUseAreFound() {
-        assertEquals(Set.of("a server is busy", "a helper is late"), SituationCalls.in(List.of(Server.class)));
+        assertEquals(
+                Set.of("a server is busy", "a helper is late"),
+                ReachableCode.in(List.of(Server.class)).situations());
     }
 }
