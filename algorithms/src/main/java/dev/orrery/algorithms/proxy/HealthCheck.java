@@ -36,9 +36,19 @@ final class HealthCheck implements Response {
         if (options.get(ProxyOptions.CHECK).equals("tcp") && traffic.canConnect(host.self(), node)) {
             finish(true);
         } else {
-            long timeout = traffic.canConnect(host.self(), node) ? options.get(ProxyOptions.CHECK_TIMEOUT) : 0;
-            host.request(node, new Probe(), timeout == 0 ? options.get(ProxyOptions.CHECK_INTERVAL) : timeout, this);
+            host.request(node, new Probe(), timeout(node), this);
         }
+    }
+
+    /** Returns the nanoseconds after which a check fails. As in HAProxy, the connect timeout applies only together with a check timeout. */
+    private long timeout(NodeId node) {
+        long interval = options.get(ProxyOptions.CHECK_INTERVAL);
+        long response = options.get(ProxyOptions.CHECK_TIMEOUT);
+        if (response == 0) {
+            return interval;
+        }
+        long connect = options.get(ProxyOptions.CONNECT_TIMEOUT);
+        return traffic.canConnect(host.self(), node) ? response : connect == 0 ? interval : Math.min(connect, interval);
     }
 
     @Override

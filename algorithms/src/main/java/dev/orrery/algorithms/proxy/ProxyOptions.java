@@ -134,7 +134,10 @@ final class ProxyOptions {
             .varied(AnyDuration.SAFE);
 
     static final Option<Long> CHECK_TIMEOUT = forChecks(optional(
-                    "check-timeout", "0s", "Time that an HTTP check waits for its response. 0s means check-interval."))
+                    "check-timeout",
+                    "0s",
+                    "Time that an HTTP check waits for its response, once it has connected within connect-timeout and"
+                            + " check-interval. With 0s, the whole check may take check-interval."))
             .varied(AnyDuration.SAFE);
 
     static final Option<String> CHECK = forChecks(Option.choice(

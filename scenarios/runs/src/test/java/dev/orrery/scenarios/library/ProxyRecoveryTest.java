@@ -45,4 +45,18 @@ final class ProxyRecoveryTest {
 
         assertEquals(0, run.backends().get(0).failures(), "seed 1");
     }
+
+    /** A check starts within 1s of the crash. Three failures take 0.3s, with two intervals in between, so n1 is excluded before 5s. */
+    @Test
+    void checkOfADeadServerEndsAtTheConnectTimeout() {
+        FinishedRun run = RecoveryRuns.run(1, """
+        system: {name: load-balancer, nodes: 2, options: {rules: haproxy, check-interval: 1s, check-timeout: 1s, connect-timeout: 100ms, retries: 0}}
+        duration: 7s
+        warm-up: 5s
+        workload: {name: requests, rate: 20/s}
+        faults: [{kill: n1, at: 1500ms}]
+        """);
+
+        assertEquals(0, run.backends().get(0).failures(), "seed 1");
+    }
 }
