@@ -147,7 +147,10 @@ final class ControllerWorkload implements Workload {
         Program program = programs.get(client);
         if (invocation.equals(program.next.peek())) {
             program.next.remove();
-            program.answered(invocation, number(answer));
+            // After a failed cas, an older plan may still be active, so the controller must not clean up.
+            if (!Boolean.FALSE.equals(answer)) {
+                program.answered(invocation, number(answer));
+            }
         }
     }
 
