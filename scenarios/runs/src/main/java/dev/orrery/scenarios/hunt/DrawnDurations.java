@@ -11,6 +11,7 @@ import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiPredicate;
 
 /**
@@ -83,6 +84,13 @@ final class DrawnDurations {
                         && random.below(8) < (owner == OptionOwner.SYSTEM ? eighthsOfSystem : 7)) {
                     change(owner, option);
                     isLive = staysLive;
+                } else if (!staysLive && owner == OptionOwner.SYSTEM && mayChange(owner, option)) {
+                    // A campaign shortens some defaults to fit its heal. Without the heal, the real defaults are what
+                    // users run.
+                    Scenario restored =
+                            Objects.requireNonNullElse(owner.with(scenario, option, option.initial()), scenario);
+                    isLive &= restored.equals(scenario);
+                    scenario = restored;
                 }
             }
         }
@@ -101,7 +109,7 @@ final class DrawnDurations {
                     owner == OptionOwner.SYSTEM && option.anyDuration() == AnyDuration.SAFE && random.below(4) == 0;
             long nanos = neverExpires ? scenario.duration() : next();
             String text = option.form() instanceof Option.Form.Range
-                    ? new DurationRange(nanos, nanos + nanos / random.pick(List.of(1, 4, 10))).toString()
+                    ? range(owner, nanos).toString()
                     : Durations.format(nanos);
             Scenario changed = owner.with(scenario, option, text);
             if (changed != null) {
@@ -112,6 +120,13 @@ final class DrawnDurations {
                 return;
             }
         }
+    }
+
+    /** Returns a range around some nanoseconds. A workload's range is wide, so that one run has work on both sides of the related durations. */
+    private DurationRange range(OptionOwner owner, long nanos) {
+        return owner == OptionOwner.WORKLOAD
+                ? new DurationRange(nanos / 2, 4 * nanos)
+                : new DurationRange(nanos, nanos + nanos / random.pick(List.of(1, 4, 10)));
     }
 
     private long next() {

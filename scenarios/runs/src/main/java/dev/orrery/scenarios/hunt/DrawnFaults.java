@@ -90,7 +90,10 @@ final class DrawnFaults {
     }
 
     private PlannedFault ofServers(RandomStream random, Rhythm rhythm, @Nullable Trigger report) {
-        Fault drawn = survivable(random, () -> random.below(4) == 0 ? USUAL : FaultKeys.simpleKinds(), rhythm.length());
+        Fault drawn = survivable(
+                random,
+                () -> random.pick(List.of(USUAL, INTERRUPTING, FaultKeys.simpleKinds(), FaultKeys.simpleKinds())),
+                rhythm.length());
         boolean changesMembers = drawn.action() instanceof MembershipFault;
         long times = random.between(1, changesMembers ? MAX_CHANGES : MAX_TIMES);
         Timing timing = report == null
@@ -109,7 +112,11 @@ final class DrawnFaults {
         for (long count = random.between(2, 4); count > 0; count--) {
             Timing timing = new Timing.Every(DurationRange.exactly(period), period + random.below(scale), MAX_TIMES);
             faults.add(interruption(
-                    random, random.pick(USUAL), target(random, false), timing, random.between(scale / 2, 2 * scale)));
+                    random,
+                    random.pick(USUAL),
+                    holderOr(target(random, false), random),
+                    timing,
+                    random.between(scale / 2, 2 * scale)));
         }
         return faults;
     }
@@ -124,6 +131,13 @@ final class DrawnFaults {
     @Nullable
     Trigger report(RandomStream random, long times) {
         DurationRange after = new DurationRange(0, random.pick(List.of(0L, 0L, moment(random), nearTimeout(random))));
+        // Many events are rare, but every run has new leaders or holders, whose first moments are the most delicate.
+        List<String> central = system.roles().stream()
+                .filter(role -> LEADERS.contains(role) || role.equals(HOLDER))
+                .toList();
+        if (!central.isEmpty() && random.below(3) == 0) {
+            return new Trigger(Trigger.Source.ROLE, random.pick(central), null, after, times);
+        }
         if (!system.roles().isEmpty() && (system.events().isEmpty() || random.below(4) == 0)) {
             return new Trigger(Trigger.Source.ROLE, random.pick(system.roles()), null, after, times);
         }
@@ -143,11 +157,9 @@ final class DrawnFaults {
                 ? Target.nodes(random.pick(clients))
                 : new Target(
                         clients, null, null, false, random.pick(List.of(Target.Mode.ONE, Target.Mode.MAJORITY)), 0);
-        if (system.roles().contains(HOLDER) && random.below(2) == 0) {
-            target = Target.role(HOLDER);
-        }
+
         Fault fault = survivable(random, () -> random.below(2) == 0 ? USUAL : OF_CLIENTS, rhythm.length())
-                .aimedAt(target);
+                .aimedAt(holderOr(target, random));
         return planned(fault, repeated(random, rhythm.period(), MAX_TIMES), rhythm.length());
     }
 
@@ -256,6 +268,10 @@ final class DrawnFaults {
                 Target.servers(random.pick(
                         List.of(Target.Mode.ONE, Target.Mode.MINORITY, Target.Mode.MAJORITY, Target.Mode.ALL))),
                 random);
+    }
+
+    private Target holderOr(Target other, RandomStream random) {
+        return system.roles().contains(HOLDER) && random.below(2) == 0 ? Target.role(HOLDER) : other;
     }
 
     /** Returns the system's leader in half of the cases, if it has one. */
