@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.sim.Progress;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,9 +16,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The campaign runs each built-in system with each of its workloads. */
 final class PlainScenariosTest {
+    /** For example, eight locks have three workloads each. */
     @Test
-    void eachOfEightLocksRunsItsThreeWorkloads() {
-        assertEquals(24, PlainScenarios.of(MutantFamily.LOCK).size());
+    void noCombinationIsOmittedAsInvalid() {
+        assertEquals(
+                List.of(10, 10, 24, 5, 6, 6, 1),
+                Stream.of(MutantFamily.values())
+                        .map(family -> PlainScenarios.of(family).size())
+                        .toList());
     }
 
     @ParameterizedTest
