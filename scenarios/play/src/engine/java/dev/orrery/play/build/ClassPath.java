@@ -23,9 +23,10 @@ final class ClassPath {
     private static final String SERVICES = "META-INF/services/";
     private static final String STAND_INS = "dev/orrery/play/standin/";
 
-    /** Prefixes of entries that the compiler does not need. A change to them must not make it run again. */
+    /** Prefixes of entries that the compiler does not need. A change to them must not make it run again. A page runs no study. */
     private static final List<String> LEFT_OUT = List.of(
             "META-INF/versions/",
+            SERVICES + "dev.orrery.scenarios.study.StudyProvider",
             "dev/orrery/play/site/",
             "dev/orrery/scenarios/browser/",
             "dev/orrery/scenarios/cli/",
