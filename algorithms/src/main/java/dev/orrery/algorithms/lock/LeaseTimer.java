@@ -5,6 +5,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Inspectable;
 import dev.orrery.sim.node.Timer;
 import dev.orrery.sim.time.Durations;
+import java.util.Collections;
 import java.util.Map;
 
 /**
@@ -92,7 +93,7 @@ public final class LeaseTimer implements Inspectable {
 
     @Override
     public Map<String, Object> inspect() {
-        return until == NONE ? Map.of() : Map.of("leaseEnd", readable(until));
+        return until == NONE ? Collections.emptyMap() : Collections.singletonMap("leaseEnd", readable(until));
     }
 
     /** Formats a time in nanoseconds, truncated to milliseconds. */

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.encoding.ByteWriter;
 import dev.orrery.sim.node.Inspectable;
 import dev.orrery.sim.random.Mix;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -165,6 +166,6 @@ public class Sessions implements Inspectable {
 
     @Override
     public Map<String, Object> inspect() {
-        return Map.of("", stateMachine);
+        return Collections.singletonMap("", stateMachine);
     }
 }

@@ -14,6 +14,7 @@ import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.StatePanel;
 import dev.orrery.sim.node.Timer;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -214,6 +215,8 @@ public final class LockQueue implements Inspectable {
 
     @Override
     public Map<String, Object> inspect() {
-        return holder == null ? Map.of() : Map.of("leaseEnd", LeaseTimer.readable(holder.until));
+        return holder == null
+                ? Collections.emptyMap()
+                : Collections.singletonMap("leaseEnd", LeaseTimer.readable(holder.until));
     }
 }

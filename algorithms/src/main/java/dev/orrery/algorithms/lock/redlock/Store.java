@@ -19,6 +19,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.StatePanel;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -172,6 +173,8 @@ final class Store implements Process, Inspectable {
     @Override
     public Map<String, Object>
             inspect() { // This replaces the nanoseconds that describe shows, which stored traces contain.
-        return value.isEmpty() ? Map.of() : Map.of("expiresAt", LeaseTimer.readable(expiresAt));
+        return value.isEmpty()
+                ? Collections.emptyMap()
+                : Collections.singletonMap("expiresAt", LeaseTimer.readable(expiresAt));
     }
 }
