@@ -263,7 +263,7 @@ final class ShrinkerTest {
                 CaseReplay.Outcome.STILL_FAILS,
                 CaseReplay.of(SavedCase.read("case", saved), 5, Progress.NONE).outcome());
         CaseReplay fixed =
-                CaseReplay.of(SavedCase.read("case", saved.replace("mutant: L08", "mutant: none")), 5, Progress.NONE);
+                CaseReplay.of(SavedCase.read("case", saved.replace("mutant: L08", "mutant: none")), 6, Progress.NONE);
         assertEquals(CaseReplay.Outcome.FIXED, fixed.outcome(), fixed.reason());
     }
 
