@@ -80,7 +80,7 @@ public class CorrectProgramTrials {
 
     @Test
     void anAtomicReplaceNeedsADirectorySync() {
-        assertVerdicts(CorrectProgramTrials::atomicReplace, 1, "linearizable failed");
+        assertVerdicts(CorrectProgramTrials::atomicReplace, 6, "linearizable failed");
     }
 
     private static Trial writeAheadLog(long seed, boolean isCorrect) {
@@ -92,7 +92,7 @@ public class CorrectProgramTrials {
 
     @Test
     void aWriteAheadLogNeedsASync() {
-        assertVerdicts(CorrectProgramTrials::writeAheadLog, 1, "linearizable failed");
+        assertVerdicts(CorrectProgramTrials::writeAheadLog, 4, "linearizable failed");
     }
 
     @Test
@@ -184,7 +184,7 @@ public class CorrectProgramTrials {
 
     @Test
     void aLockServerMustCheckAndGrantAtomically() {
-        assertVerdicts(CorrectProgramTrials::lock, 1, "linearizable failed");
+        assertVerdicts(CorrectProgramTrials::lock, 2, "linearizable failed");
     }
 
     /** A client that tries each order three times. */
