@@ -144,9 +144,16 @@ public final class Campaign {
     }
 
     static Subject subject(Scenario scenario, String mutant) {
-        Scenario changed = canPlant(Mutants.NONE, scenario)
-                ? scenario.withSystem(scenario.system().with(MUTANT, mutant))
-                : scenario;
+        SystemSpec system =
+                canPlant(Mutants.NONE, scenario) ? scenario.system().with(MUTANT, mutant) : scenario.system();
+        // Only a hunt needs open durations. Shrinking keeps nothing but explicit options.
+        for (Option<?> option : system.provider().options()) {
+            String text = Objects.requireNonNull(system.options().texts().get(option.name()));
+            if (!scenario.hunt() && !text.equals(option.initial())) {
+                system = system.with(option.name(), text);
+            }
+        }
+        Scenario changed = scenario.withSystem(system);
         return Subject.of(changed, ScenarioWriter.write(changed));
     }
 
