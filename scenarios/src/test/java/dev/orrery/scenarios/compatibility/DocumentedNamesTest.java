@@ -27,7 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The reference has every released command, option, exit code, scenario key and JSON field. */
 final class DocumentedNamesTest {
     /** Commands that print fields which the lists of the releases do not reach. */
-    private static final List<String> MORE_COMMANDS = List.of();
+    private static final List<String> MORE_COMMANDS = List.of("sweep small.yaml --seeds 2 --hunt --out out/ --json");
 
     @Test
     void releasedOptionsAndExitCodesAreInTheSectionOfTheirCommand() throws IOException {
