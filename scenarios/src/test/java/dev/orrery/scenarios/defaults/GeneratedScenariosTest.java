@@ -331,15 +331,19 @@ final class GeneratedScenariosTest {
                 "sent when due");
         if (generated.isTame()) {
             assertEquals(Verdict.PASS, elastic.result().outcome().verdict(), "without clients");
-            assertEquals(
-                    variant("workload.clients=11")
-                            .requests()
-                            .value(Measure.ANSWERED)
-                            .orElseThrow()
-                            .doubleValue(),
-                    elastic.requests().value(Measure.ANSWERED).orElseThrow().doubleValue(),
-                    5,
-                    "answered with ample clients");
+            assertEquals(meanAnswered("11"), meanAnswered("null"), 4, "answered with ample clients");
         }
+    }
+
+    /** Averages three seeds. Other clients lead to other elections, so in a single seed a fault may hit a leader in only one of two runs. */
+    private double meanAnswered(String clients) {
+        Subject subject = Subject.of(DefaultsTest.valid(generated.text(), "workload.clients=" + clients), "");
+        double sum = 0;
+        for (int offset = 0; offset < 3; offset++) {
+            Seed seed = new Seed(generated.seed() + offset);
+            FinishedRun each = Runs.run(subject, seed, RunOptions.LEAN.maxEvents(MAX_EVENTS));
+            sum += each.requests().value(Measure.ANSWERED).orElseThrow().doubleValue();
+        }
+        return sum / 3;
     }
 }
