@@ -50,7 +50,7 @@ final class SimilarRunsTest {
                 .outcome();
     }
 
-    /** With a ttl of an hour, a restarted store responds to nobody for the rest of the run. A quorum of 3 waits for the dead store. */
+    /** With a ttl of an hour, a restarted store grants no lock for the rest of the run. A quorum of 3 waits for the dead store. */
     @ParameterizedTest
     @CsvSource({
         "majority, mutant: none, FIXED",
