@@ -45,6 +45,7 @@
         <include>scenarios/src/test/resources/dev/orrery/scenarios/export/*.tla</include>
         <include>scenarios/src/test/resources/dev/orrery/scenarios/nodes/balancers.txt</include>
         <include>scenarios/src/main/resources/dev/orrery/scenarios/campaign/chosen-holes.txt</include>
+        <include>scenarios/src/main/resources/dev/orrery/scenarios/campaign/safe-systems.txt</include>
         <include>scenarios/studies/src/main/resources/dev/orrery/scenarios/study/calibration/failovers.yaml</include>
         <include>sim-core/native/README.md</include>
         <include>scenarios/src/main/resources/META-INF/licenses/THIRD-PARTY.txt</include>
