@@ -121,6 +121,28 @@ final class DrawnFaults {
         return faults;
     }
 
+    /**
+     * Returns faults that depose one leader or holder after the other. Each returns with outdated state just as its successor is hit, and a
+     * brief fault may hit the first moments of the next one. Returns a burst if the system has no such role.
+     */
+    List<PlannedFault> succession(RandomStream random) {
+        List<String> central = system.roles().stream()
+                .filter(role -> LEADERS.contains(role) || role.equals(HOLDER))
+                .toList();
+        if (central.isEmpty()) {
+            return burst(random);
+        }
+        String role = random.pick(central);
+        long length = Math.max(SHORTEST_PERIOD, Math.min(end / 4, 2 * nearTimeout(random)));
+        Timing turns = new Timing.Every(new DurationRange(length, length + length / 16), length, MAX_TIMES);
+        DurationRange after = new DurationRange(0, random.pick(List.of(0L, moment(random))));
+        Timing start = new Timing.When(new Trigger(Trigger.Source.ROLE, role, null, after, MAX_TIMES));
+        // If the brief fault always hit the successor, the system would never do any work.
+        return List.of(
+                interruption(random, "partition", Target.role(role), turns, length - 1),
+                interruption(random, random.pick(List.of("kill", "stop")), Target.one(), start, moment(random)));
+    }
+
     /** Returns a fault that stops a node or its messages for some nanoseconds. In two thirds of the cases it has the usual kind. */
     PlannedFault interruption(RandomStream random, String usual, Target target, Timing timing, long length) {
         Fault fault = survivable(random, () -> random.below(3) != 0 ? List.of(usual) : INTERRUPTING, length);
@@ -131,13 +153,6 @@ final class DrawnFaults {
     @Nullable
     Trigger report(RandomStream random, long times) {
         DurationRange after = new DurationRange(0, random.pick(List.of(0L, 0L, moment(random), nearTimeout(random))));
-        // Many events are rare, but every run has new leaders or holders, whose first moments are the most delicate.
-        List<String> central = system.roles().stream()
-                .filter(role -> LEADERS.contains(role) || role.equals(HOLDER))
-                .toList();
-        if (!central.isEmpty() && random.below(3) == 0) {
-            return new Trigger(Trigger.Source.ROLE, random.pick(central), null, after, times);
-        }
         if (!system.roles().isEmpty() && (system.events().isEmpty() || random.below(4) == 0)) {
             return new Trigger(Trigger.Source.ROLE, random.pick(system.roles()), null, after, times);
         }

@@ -275,6 +275,7 @@ public final class Variation {
                 new ArrayList<>(Collections.nCopies(4, drawnFaults::ofServers));
         patterns.addAll(Collections.nCopies(3, each -> List.of(drawnFaults.ofClient(each))));
         patterns.addAll(Collections.nCopies(2, drawnFaults::burst));
+        patterns.addAll(Collections.nCopies(2, drawnFaults::succession));
         patterns.add(drawnFaults::duplicatesAcrossRestarts);
         if (InterruptedChanges.canTransfer(base)) {
             patterns.add(each -> new InterruptedChanges(drawnFaults, end, each).transfers(base));
