@@ -123,7 +123,7 @@ public final class LockTable implements StateMachine {
             Place place = queue.get(session);
             if (place != null && now - place.heard() > sessionTimeout) {
                 restsUntil = place.fence() == WAITS ? restsUntil : now + delay;
-                drop(session);
+                queue.remove(session);
             }
         }
         grant();

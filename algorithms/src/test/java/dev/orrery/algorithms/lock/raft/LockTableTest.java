@@ -38,4 +38,17 @@ final class LockTableTest {
         assertEquals(2L, copy.apply(LockTable.TRY, 9L, 1L));
         assertEquals(0L, copy.apply(LockTable.TRY, 8L, 2L));
     }
+
+    @Test
+    void expiredWaitersDoNotStartAnotherRest() {
+        LockTable table = new LockTable(100, 1, 50);
+        table.apply(LockTable.ENQUEUE, 1L, 1L);
+        table.apply(LockTable.TICK, 0L, 50L);
+        table.apply(LockTable.ENQUEUE, 2L, 1L);
+        table.apply(LockTable.ENQUEUE, 3L, 1L);
+        // The owner expires at 101. The rest ends at 151, when both waiters expire.
+        table.apply(LockTable.TICK, 0L, 51L);
+        table.apply(LockTable.TICK, 0L, 50L);
+        assertEquals(2L, table.apply(LockTable.TRY, 4L, 1L));
+    }
 }
