@@ -74,9 +74,7 @@ final class ReadRound extends Round {
             return;
         }
         KeyedObject latest = new KeyedObject(key, merged);
-        if (servesKey()) {
-            replica.store(latest);
-        }
+
         rounds.accept(new WriteRound(replica, membership, latest, reply));
     }
 

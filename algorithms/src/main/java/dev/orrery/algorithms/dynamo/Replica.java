@@ -136,7 +136,7 @@ final class Replica {
         }
     }
 
-    /** Stores a hint for another server. */
+    /** Stores a hint for another server. A merged hint keeps its age, or its older values could outlive their tombstones. */
     void keepFor(NodeId home, KeyedObject object) {
         Hinted earlier = liveHint(home, object.key());
         JournalRecord hint = earlier == null

@@ -9,7 +9,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Reply;
 import org.jspecify.annotations.Nullable;
 
-/** The replication of a write to a quorum, after its coordinator, an owner itself, has stored it. */
+/** The replication of a write or a read repair to a quorum. */
 final class WriteRound extends Round {
     private final KeyedObject written;
     private final Reply reply;
@@ -39,6 +39,10 @@ final class WriteRound extends Round {
     boolean answerLocally(Runnable answered) {
         if (!servesKey()) {
             return false;
+        }
+        if (replica.options.clocksDecide()) {
+            // The coordinator of a blocking read repair may lack the value.
+            replica.store(written);
         }
         replica.whenStored(answered);
         return true;
