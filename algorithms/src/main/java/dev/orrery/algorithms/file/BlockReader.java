@@ -70,13 +70,14 @@ final class BlockReader {
                 then.accept(parts());
                 return;
             }
+            BlockRing ring = names.ring();
             for (int i = 0; i < blocks.length; i++) {
                 Block block = own.get(ids.get(i));
                 if (block != null) {
                     fetched(i, block);
                     continue;
                 }
-                BlockRing ring = names.ring();
+
                 BlockId id = ids.get(i);
                 // Each owner answers its share of the reads.
                 int owners = Math.min(options.copies(), ring.candidates());
@@ -119,6 +120,8 @@ final class BlockReader {
         }
 
         private void askAgain(BlockId id) {
+            // The block may have moved, and a read of an open file sends no command that would reveal a new ring.
+            names.forgetRing();
             if (names.isLate(operation)) {
                 operation.completion().fail("no server could read block " + id);
             } else {

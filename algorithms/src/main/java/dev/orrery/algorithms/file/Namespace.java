@@ -9,6 +9,8 @@ import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +50,9 @@ public final class Namespace implements StateMachine {
     private final UsedBlocks used = new UsedBlocks();
     private final Writers writers;
     private final DirectoryTrees trees;
+    /** The servers that the operator has removed. If they return after an expulsion, they only hand over their blocks. */
+    private final Set<NodeId> retired = new TreeSet<>();
+
     private View view;
 
     /** @param leastMembers the minimum number of block servers; fewer could not store all copies */
@@ -194,7 +199,7 @@ public final class Namespace implements StateMachine {
 
     private @Nullable Object join(NodeId server) {
         if (!view.has(server)) {
-            view = view.with(server);
+            view = retired.contains(server) ? view.without(server, true) : view.with(server);
         }
         return null;
     }
@@ -203,6 +208,7 @@ public final class Namespace implements StateMachine {
         boolean isMember = view.has(server);
         if (isMember ? view.members().size() > leastMembers : view.leaving().contains(server) != isRunning) {
             view = view.without(server, isRunning);
+            retired.addAll(view.leaving());
         }
         return null;
     }
@@ -253,6 +259,7 @@ public final class Namespace implements StateMachine {
     public byte[] snapshot() {
         ByteWriter out = new ByteWriter();
         out.putValue(view.toValue());
+        out.putValue(View.toValue(List.copyOf(retired)));
         trees.write(out);
         used.writeSettled(out);
         writers.write(out);
@@ -264,6 +271,8 @@ public final class Namespace implements StateMachine {
         used.clear();
         ByteReader.readAll(snapshot, in -> {
             view = View.of(in.getValue() instanceof List<?> list ? list : List.of());
+            retired.clear();
+            retired.addAll(View.servers(in.getValue() instanceof List<?> list ? list : List.of()));
             trees.read(in);
             used.readSettled(in);
             writers.read(in);

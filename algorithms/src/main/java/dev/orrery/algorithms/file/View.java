@@ -58,7 +58,7 @@ public record View(long epoch, long lastDeparture, List<NodeId> members, List<No
         return List.of(epoch, lastDeparture, toValue(members), toValue(leaving));
     }
 
-    private static List<Object> toValue(List<NodeId> servers) {
+    static List<Object> toValue(List<NodeId> servers) {
         return servers.stream().<Object>map(View::toValue).toList();
     }
 
@@ -72,7 +72,7 @@ public record View(long epoch, long lastDeparture, List<NodeId> members, List<No
                 value.get(3)));
     }
 
-    private static List<NodeId> servers(List<?> values) {
+    static List<NodeId> servers(List<?> values) {
         return values.stream().map(each -> server((List<?>) each)).toList();
     }
 

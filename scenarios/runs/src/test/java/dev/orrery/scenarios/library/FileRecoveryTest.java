@@ -45,4 +45,24 @@ final class FileRecoveryTest {
 
         assertEquals(Operation.Outcome.OK, run.history().get(2).outcome(), "seed 1");
     }
+
+    @Test
+    void removedServerGetsNoBlocksAfterAPartition() {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: ring-fs, nodes: 5, options: {copies: 1, write-quorum: 1, block-size: 100}}
+                duration: 10s
+                workload:
+                  name: files
+                  clients: 1
+                  think: 1h
+                  operations:
+                    - {client: c1, at: 800ms, f: create, key: 1, value: /log}
+                    - {client: c1, at: 900ms, f: append, key: 1, value: [/log, 1, 1000]}
+                    - {client: c1, at: 8s, f: pread, key: 1, value: [/log, 0, 1000]}
+                faults:
+                  - {remove-node: {target: n5, leave-after: 6s}, at: 1s}
+                  - {partition: {target: n5}, at: 2500ms, for: 2500ms}
+                """);
+        assertEquals(Operation.Outcome.OK, run.history().get(2).outcome(), "seed 1");
+    }
 }
