@@ -28,6 +28,8 @@ final class Decision {
     private final Host host;
     private final List<NodeId> servers;
     private @Nullable WriteAheadLog file;
+    private long written;
+    private long synced;
 
     Decision(Host host, List<NodeId> servers) {
         this.host = host;
@@ -75,10 +77,21 @@ final class Decision {
         out.putLong(inSync.size());
         inSync.forEach(replica -> out.putLong(servers.indexOf(replica)));
         file.append(out.toByteArray());
+        long number = ++written;
         file.sync(error -> {
             if (error == null) {
+                synced = Math.max(synced, number);
                 saved.run();
             }
         });
+    }
+
+    /** Runs an action once a crash cannot undo the latest save. */
+    void whenSaved(Runnable action) {
+        if (synced == written) {
+            action.run();
+        } else {
+            save(action);
+        }
     }
 }

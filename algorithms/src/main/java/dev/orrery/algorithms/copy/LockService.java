@@ -87,7 +87,7 @@ final class LockService implements Process {
                 candidates.add(from, renewal.position(), renewal.position().isPrimary(), now);
                 renew(from, renewal, isRestart);
             } else {
-                host.send(from, lease());
+                announce(List.of(from));
             }
         }
     }
@@ -116,6 +116,12 @@ final class LockService implements Process {
         decision.save(() -> servers.forEach(server -> host.send(server, lease)));
     }
 
+    /** Sends the lease once it is durable. Servers would ignore this service permanently if a crash lowered its term. */
+    private void announce(List<NodeId> receivers) {
+        Lease lease = lease();
+        decision.whenSaved(() -> receivers.forEach(server -> host.send(server, lease)));
+    }
+
     private Lease lease() {
         long oldest = host.clock().monotonic() - options.failoverAfter().max();
         return new Lease(
@@ -131,7 +137,7 @@ final class LockService implements Process {
         isVacant = true;
         expiry.cancel();
         askedAt = host.clock().monotonic();
-        servers.forEach(server -> host.send(server, lease()));
+        announce(servers);
         choice.set(options.heartbeat());
     }
 

@@ -122,9 +122,8 @@ final class Monitor implements Process {
                 && candidate.lastTerm() >= decision.term
                 && candidate.term() > Math.max(decision.term, decision.voted)) {
             decision.voted = candidate.term();
-            decision.save(() -> {});
             patientUntil = now + host.random().between(period, 3 * period);
-            host.send(from, new Support(candidate.term()));
+            decision.save(() -> host.send(from, new Support(candidate.term())));
         } else if (message instanceof Support support && support.term() == candidacy && supporters.add(from)) {
             failOverIfElected(now);
         }

@@ -50,7 +50,10 @@ public final class Watches {
         if (needsLeader(command) && !server.hasLeader()) {
             server.reply(client, ClientReply.notLeader(command.sequenceNum(), null));
         } else if (!answerIfChanged(request)) {
-            waiting.put(command.clientId(), request);
+            waiting.merge(
+                    command.clientId(),
+                    request,
+                    (known, received) -> known.command().sequenceNum() > command.sequenceNum() ? known : received);
             host.after("watch", Watchers.WAIT_NANOS, () -> {
                 if (waiting.remove(command.clientId(), request)) {
                     answer(request);

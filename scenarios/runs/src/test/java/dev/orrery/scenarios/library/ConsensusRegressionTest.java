@@ -173,4 +173,28 @@ final class ConsensusRegressionTest {
                   - {transfer-leadership: {target: {role: follower}}, at: 1s}
                 """);
     }
+
+    @Test
+    void lockServiceAnnouncesNoTermThatACrashCanUndo() throws IOException {
+        assertPasses(1, """
+                system: {name: primary-copy, nodes: 3, options: {failover: lease, confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
+                duration: 12s
+                workload: {name: register, clients: 2, rate: 20/s}
+                faults:
+                  - {disk-stall: {target: lock-service}, at: 500ms, for: 4s}
+                  - {partition: {between: [n1, lock-service]}, at: 500ms, for: 2s}
+                  - {kill: {target: lock-service, disk: lose-unsynced, restart-after: 200ms}, at: 4400ms}
+                heal: {at: 5s, core: all, converge-within: 6s}
+                """);
+    }
+
+    @Test
+    void duplicateOfAnOldWatchDoesNotDelayANotification() throws IOException {
+        assertPasses(1, """
+                system: {name: raft-kv, nodes: 1}
+                duration: 19s
+                network: {latency: 1ms, deliveries: [{from: c2, to: n1, kind: ClientRequest, number: 2, after: 1ms, again: 5500ms}]}
+                workload: {name: watchers, clients: 2, keys: 1, think: 7s, options: {told-within: 1s}}
+                """);
+    }
 }
