@@ -163,7 +163,7 @@ public record FailureProbability(
         private String words(long number) {
             return timeline.upTo(number)
                     .filter(step -> step.number() == number)
-                    .map(step -> String.join("; ", new StepText(timeline).phrases(List.of(step))))
+                    .map(step -> String.join("; ", new StepText(timeline).phrases(List.of(step), Timeline.WIDTH)))
                     .orElse("a step without a recorded effect");
         }
     }

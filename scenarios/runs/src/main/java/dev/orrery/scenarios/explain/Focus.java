@@ -3,6 +3,7 @@ package dev.orrery.scenarios.explain;
 import dev.orrery.sim.trace.TraceStep;
 import dev.orrery.sim.trace.TraceStep.Change;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ final class Focus {
 
     private final Set<String> violated;
     private final Set<String> others = new HashSet<>();
+    private final Set<String> crashed;
     private final Set<String> checked;
     private final Map<String, Boolean> isChecked = new HashMap<>();
 
@@ -31,6 +33,7 @@ final class Focus {
     Focus(List<TraceStep> steps, String message, List<String> calls) {
         // Roles decide what a node does with every message, so they matter to any check.
         checked = words("role " + message + " " + calls);
+        crashed = steps.stream().filter(TraceStep::isFault).map(TraceStep::node).collect(Collectors.toSet());
         for (TraceStep step : steps) {
             Set<String> keys = keys(step.trigger() + step.effects());
             others.addAll(keys);
@@ -50,15 +53,31 @@ final class Focus {
 
     /** Returns whether a value's name shares a word with the violation or its check. */
     boolean isChecked(Change change) {
-        return !isUnrelated(change)
-                && isChecked.computeIfAbsent(change.name(), name -> !Collections.disjoint(words(name), checked));
+        return !isUnrelated(change) && isChecked(change.name());
     }
 
-    boolean isViolated(Change change) {
+    boolean isChecked(String name) {
+        return isChecked.computeIfAbsent(name, text -> !Collections.disjoint(words(text), checked));
+    }
+
+    /** Returns whether a node's disk can matter, because the node crashes or the violation mentions disks. */
+    boolean needsDisk(String node) {
+        return crashed.contains(node) || isChecked("disk disks durable");
+    }
+
+    /** Returns a step's changes without other keys, starting with the violated key and the values that the check reads. */
+    List<Change> changes(TraceStep step) {
+        return step.changes().stream()
+                .filter(change -> !isUnrelated(change))
+                .sorted(Comparator.comparingInt(change -> isViolated(change) ? 0 : isChecked(change) ? 1 : 2))
+                .toList();
+    }
+
+    private boolean isViolated(Change change) {
         return violated.contains(key(change));
     }
 
-    boolean isUnrelated(Change change) {
+    private boolean isUnrelated(Change change) {
         return others.contains(key(change));
     }
 

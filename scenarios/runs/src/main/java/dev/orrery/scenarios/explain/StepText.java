@@ -4,28 +4,30 @@ import dev.orrery.sim.trace.TraceStep;
 import dev.orrery.sim.trace.TraceStep.Change;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The abbreviated text of a timeline's steps. */
+/** The abbreviated text of a timeline's steps. A step shows its essentials, and as many details as fit on its line. */
 final class StepText {
     private static final int MAX_PHRASE = 170;
+    private static final int MAX_FIELDS = 3;
+    private static final int MAX_EFFECTS = 6;
+    private static final int NOISE = 3;
 
-    /** The maximum number of a step's changes, and of its effects. */
-    private static final int MAX_ITEMS = 6;
-
-    /** The length from which a step omits the contents of the messages that it sends. */
-    private static final int LONG_STEP = 200;
+    /** The length up to which a step shows its second change even if that needs another line. */
+    private static final int SHORT_CHANGE = 30;
 
     /** A random ID, of which the last digits suffice. A time in nanoseconds is shorter. */
     private static final Pattern ID = Pattern.compile("-?(?<![\\w.])\\p{XDigit}{11,}(\\p{XDigit}{4})\\b");
 
-    private static final Pattern SENT = Pattern.compile("sends ([^\"\\s]+)( .*)( to .*)");
+    /** A field that contains no further fields. */
+    private static final Pattern FIELD = Pattern.compile("\\w+: (\"[^\"]*\"|\\[[^{}:]*]|[^\\[{},…][^{},]*)(?=[,}])");
 
     private final Timeline timeline;
 
@@ -33,101 +35,91 @@ final class StepText {
         this.timeline = timeline;
     }
 
-    /** Describes a step and its continuation. */
-    List<String> phrases(List<TraceStep> row) {
-        List<String> phrases = phrases(row, true);
-        return String.join("; ", phrases).length() < LONG_STEP ? phrases : phrases(row, false);
-    }
-
-    private List<String> phrases(List<TraceStep> row, boolean hasContents) {
-        List<String> phrases = new ArrayList<>();
-        for (TraceStep step : row) {
-            phrases.add(
-                    ((phrases.isEmpty() ? step.node() : "step " + step.number() + ":") + " " + step.trigger()).strip());
-            phrases.addAll(limited(changes(step)));
-            phrases.addAll(limited(step.effects().stream()
-                    .map(effect -> effect(step, effect, hasContents))
-                    .toList()));
+    /** Describes a step and its continuation, if possible in the given number of columns. */
+    List<String> phrases(List<TraceStep> row, int width) {
+        TraceStep step = row.get(0);
+        String trigger =
+                shortened(step.node() + " " + withMainFields(step.trigger())).strip();
+        List<String> details = new ArrayList<>();
+        Set<String> shown = new LinkedHashSet<>();
+        for (Change change : timeline.focus().changes(step)) {
+            String text = shortened(change.text());
+            details.add(text);
+            if (details.size() <= (text.length() <= SHORT_CHANGE ? 2 : 1) || change.isRecovered()) {
+                shown.add(text);
+            }
         }
-        return phrases.stream().map(StepText::shortened).toList();
-    }
-
-    /** Describes an effect, without the contents of a message that a key step receives. */
-    private String effect(TraceStep step, String effect, boolean hasContents) {
-        Matcher sent = SENT.matcher(effect);
-        if (!sent.matches()) {
-            return effect;
+        boolean hasDisk = timeline.focus().needsDisk(step.node());
+        List<String> effects = effects(row, hasDisk);
+        details.addAll(effects);
+        // The order of messages and syncs explains what a crash loses.
+        boolean isOrdered = effects.stream().anyMatch(effect -> effect.startsWith("writes "));
+        effects.stream()
+                .filter(effect -> !effect.startsWith("notes "))
+                .filter(effect -> !effect.startsWith("sends ") || effect.contains("(lost)") || isOrdered)
+                .limit(MAX_EFFECTS)
+                .forEach(shown::add);
+        for (String detail : details) {
+            if (String.join("; ", trigger, String.join("; ", shown), detail, "…")
+                            .length()
+                    <= width) {
+                shown.add(detail);
+            }
         }
-        boolean isShown = timeline.key().stream()
-                .anyMatch(receiver -> receiver.cause() >= 0
-                        && timeline.all().get(receiver.cause()).number() == step.number()
-                        && receiver.trigger().contains(sent.group(1) + sent.group(2) + " from "));
-        return hasContents && !isShown ? effect : "sends " + sent.group(1) + sent.group(3);
+        List<String> phrases = new ArrayList<>(List.of(trigger));
+        details.stream().filter(shown::contains).forEach(phrases::add);
+        if (!shown.containsAll(details)) {
+            phrases.add("…");
+        }
+        return phrases;
     }
 
-    /** Returns one phrase for each changed object, starting with the violated key and the values that the check reads. */
-    private List<String> changes(TraceStep step) {
-        Focus focus = timeline.focus();
-        Map<String, List<Change>> objects = step.changes().stream()
-                .filter(change -> !focus.isUnrelated(change))
-                .sorted(Comparator.comparingInt(
-                        change -> focus.isViolated(change) ? 0 : focus.isChecked(change) ? 1 : 2))
-                .collect(Collectors.groupingBy(
-                        change -> change.name().replaceFirst("\\.\\w+$", "."),
-                        LinkedHashMap::new,
-                        Collectors.toList()));
-        return objects.entrySet().stream()
-                .map(object -> object(object.getKey(), object.getValue()))
+    /** Returns the distinct effects, without the contents of messages, which their receivers show. */
+    private static List<String> effects(List<TraceStep> row, boolean hasDisk) {
+        List<String> effects = new ArrayList<>(row.get(0).effects());
+        for (TraceStep continuation : row.subList(1, row.size())) {
+            if (hasDisk) {
+                effects.add("step " + continuation.number() + ": " + continuation.trigger());
+            }
+            effects.addAll(continuation.effects());
+        }
+        return effects.stream()
+                .filter(effect -> hasDisk || !effect.startsWith("writes "))
+                .map(effect ->
+                        effect.startsWith("sends ") ? effect.replaceAll(" \\{.*}|( [\\w-]+),(?=\\1(,|$))", "") : effect)
+                .map(StepText::shortened)
+                .distinct()
                 .toList();
     }
 
-    private static String object(String prefix, List<Change> fields) {
-        if (fields.size() == 1 || !prefix.endsWith(".")) {
-            return fields.stream().map(StepText::difference).collect(Collectors.joining("; "));
+    /** Reduces a message to its most informative fields, from any depth. */
+    private String withMainFields(String trigger) {
+        List<String> fields = FIELD.matcher(trigger)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        List<String> main = fields.stream()
+                .filter(field -> rank(field) < NOISE)
+                .sorted(Comparator.comparingInt(this::rank))
+                .limit(MAX_FIELDS)
+                .toList();
+        if (main.size() == fields.size()) {
+            return trigger;
         }
-        String name = prefix.substring(0, prefix.length() - 1) + ": ";
         String text = fields.stream()
-                .map(field -> difference(field).substring(prefix.length()))
-                .collect(Collectors.joining(", ", "{", "}"));
-        if (fields.stream().allMatch(field -> field.after() == null)) {
-            return name + text.replace(" → none", "") + " → none";
-        }
-        return name
-                + (fields.stream().allMatch(field -> field.before() == null)
-                        ? "none → " + text.replace("none → ", "")
-                        : text);
+                .filter(main::contains)
+                .map(field -> field + ", ")
+                .collect(Collectors.joining());
+        return trigger.replaceFirst("\\{.*}", Matcher.quoteReplacement("{" + text + "…}"));
     }
 
-    /** Describes a change. Of a flat record, it shows only the components that differ. */
-    private static String difference(Change change) {
-        Map<String, String> before = components(String.valueOf(change.before()));
-        Map<String, String> after = components(String.valueOf(change.after()));
-        if (before.equals(after) || !before.keySet().equals(after.keySet())) {
-            return change.text();
+    /** Ranks data first. Long numbers are IDs or times in nanoseconds, which are hard to compare by eye. */
+    private int rank(String field) {
+        if (field.matches("(key|value): .*") || timeline.focus().isChecked(field)) {
+            return 0;
         }
-        after.entrySet().removeAll(before.entrySet());
-        return after.keySet().stream()
-                .map(name -> new Change(name, before.get(name), after.get(name), change.isRecovered()).text())
-                .collect(Collectors.joining(", ", change.name() + ": {", "}"));
-    }
-
-    private static Map<String, String> components(String value) {
-        Map<String, String> components = new LinkedHashMap<>();
-        if (value.matches("\\{\\w+: [^{}]*}")) {
-            Stream.of(value.substring(1, value.length() - 1).split(", (?=\\w+: )", -1))
-                    .map(part -> part.split(": ", 2))
-                    .forEach(part -> components.put(part[0], part[1]));
-        }
-        return components;
-    }
-
-    private static List<String> limited(List<String> items) {
-        return items.size() <= MAX_ITEMS
-                ? items
-                : Stream.concat(
-                                items.stream().limit(MAX_ITEMS - 2),
-                                Stream.of("… " + (items.size() - MAX_ITEMS + 1) + " more", items.get(items.size() - 1)))
-                        .toList();
+        return field.matches(".*: -?\\d{7,}") ? NOISE : field.matches(".*: (0|\\[])") ? 2 : 1;
     }
 
     private static String shortened(String phrase) {

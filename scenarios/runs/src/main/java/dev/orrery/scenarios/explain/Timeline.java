@@ -137,7 +137,12 @@ public record Timeline(
     public List<String> lines(int width) {
         StepText text = new StepText(this);
         return rows.stream()
-                .flatMap(row -> StepText.wrap(margin(row.get(0)), text.phrases(row), width).stream())
+                .flatMap(row ->
+                        StepText.wrap(
+                                margin(row.get(0)),
+                                text.phrases(row, width - margin(row.get(0)).length()),
+                                width)
+                                .stream())
                 .toList();
     }
 

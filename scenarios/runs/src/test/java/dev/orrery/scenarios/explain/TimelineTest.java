@@ -44,7 +44,7 @@ final class TimelineTest {
     }
 
     private List<String> lastChanges() {
-        List<String> phrases = new StepText(timeline(1)).phrases(List.of(steps.get(steps.size() - 1)));
+        List<String> phrases = new StepText(timeline(1)).phrases(List.of(steps.get(steps.size() - 1)), Timeline.WIDTH);
         return phrases.subList(1, phrases.size());
     }
 
@@ -66,15 +66,33 @@ final class TimelineTest {
     }
 
     @Test
-    void removedObjectIsShownOnce() {
-        step("Done", change("round.ballot", "7", null), change("round.votes", "[n1]", null));
-        assertEquals(List.of("round: {ballot: 7, votes: [n1]} → none"), lastChanges());
+    void detailsThatDoNotFitAreMarkedAsOmitted() {
+        step("Done", change("term", "1", "2"), change("log", null, "x".repeat(100)));
+        assertEquals(List.of("term: 1 → 2", "…"), lastChanges());
     }
 
     @Test
-    void recordShowsOnlyItsChangedComponents() {
-        step("Prepare", change("slot", "{promised: 1, value: 3}", "{promised: 2, value: 3}"));
-        assertEquals(List.of("slot: {promised: 1 → 2}"), lastChanges());
+    void valueThatACrashChangedIsAlwaysShown() {
+        Change recovered = new Change("log", "x".repeat(100), null, true);
+        step("Done", change("term", "1", "2"), recovered);
+        assertEquals(List.of("term: 1 → 2", recovered.text()), lastChanges());
+    }
+
+    @Test
+    void messageIsReducedToItsData() {
+        step("Append {id: 123456789, round: 0, term: 2, entries: [{key: 0, value: 7}]}");
+        assertEquals(
+                List.of("n1 Append {term: 2, key: 0, value: 7, …}"),
+                new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, true", "n2, false"})
+    void diskIsShownOnlyForANodeThatCrashes(String crashed, boolean isShown) {
+        steps.add(new TraceStep(1, 0, crashed, TraceKind.CRASH, "is down", -1, List.of(), List.of(), List.of()));
+        steps.add(new TraceStep(
+                2, 0, "n1", TraceKind.RECV, "Put", -1, List.of(), List.of("writes log[0..9]"), List.of()));
+        assertEquals(isShown, lastChanges().contains("writes log[0..9]"));
     }
 
     @Test
