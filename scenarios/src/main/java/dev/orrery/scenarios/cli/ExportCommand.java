@@ -194,8 +194,7 @@ final class ExportCommand extends Subcommand {
                 document.writeTo(out());
                 return;
             }
-            // Not all formats have a header, so an existing file may be recognized only by comparing it with the
-            // finished export.
+
             try (OutputFile file = OutputFile.begin(Path.of(target), OutputKind.EXPORT)) {
                 Writer text = new BufferedWriter(new OutputStreamWriter(file.out(), StandardCharsets.UTF_8));
                 document.writeTo(text);

@@ -47,6 +47,10 @@ final class WritingCommandsTest {
         return Stream.of(WritingCommand.values()).filter(command -> !command.needsProcess());
     }
 
+    static Stream<WritingCommand> protectingFiles() {
+        return inProcess().filter(command -> command != WritingCommand.EXPORT);
+    }
+
     static Stream<WritingCommand> withInput() {
         return inProcess().filter(command -> !command.input.isEmpty());
     }
@@ -102,7 +106,7 @@ final class WritingCommandsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("inProcess")
+    @MethodSource("protectingFiles")
     void fileOfTheUserIsNotReplaced(WritingCommand command) throws Exception {
         Files.setLastModifiedTime(Files.writeString(prepare(command), "mine"), FileTime.fromMillis(0));
         assertRejected(

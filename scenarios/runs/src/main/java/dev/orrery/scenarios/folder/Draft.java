@@ -30,7 +30,7 @@ import tools.jackson.core.JacksonException;
  * }
  * }</pre>
  *
- * <p>A draft replaces only files that Orrery wrote and that the command does not read ({@link Ownership}). The directory itself and
+ * <p>{@link Ownership} decides which files a draft may replace. The directory itself and
  * all other files stay where they are. After an error, the earlier result is unchanged.
  */
 public final class Draft implements AutoCloseable {
@@ -226,7 +226,7 @@ public final class Draft implements AutoCloseable {
         boolean needsManifest = wholeResult
                 || kind == OutputKind.CASE
                 || names.size() != 1
-                || !KnownFiles.hasHeader(path().resolve(names.get(0)), kind);
+                || (kind != OutputKind.EXPORT && !KnownFiles.hasHeader(path().resolve(names.get(0)), kind));
         // The first check keeps a rejected draft from creating a manifest. The second holds the lock until the files
         // are in place.
         check(List.of());

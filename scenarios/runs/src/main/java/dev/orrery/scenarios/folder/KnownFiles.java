@@ -10,49 +10,31 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The signs of Orrery's files that no {@link Manifest} lists: single files, and directories from versions up to 0.3.0. */
+/** The signs of Orrery's files that no {@link Manifest} lists: single files, and directories that have lost it or never had it. */
 final class KnownFiles {
     /** The names of a run's files, without its charts and its shrunk case. */
-    static final String RUN_FILES = "(result|explanation|study)\\.json|history\\.edn|nodes\\.log|(scenario|plan)\\.yaml"
-            + "|program\\.sha256|trace\\.jsonl|report\\.html";
+    static final List<String> RUN_FILES = List.of(
+            RunFolder.RESULT,
+            RunFolder.EXPLANATION,
+            RunFolder.STUDY,
+            RunFolder.HISTORY,
+            RunFolder.LOG,
+            RunFolder.SCENARIO,
+            RunFolder.PLAN,
+            RunFolder.PROGRAM_HASH,
+            RunFolder.TRACE,
+            RunFolder.REPORT,
+            MountChecksums.FILE);
 
-    /** The charts of versions up to 0.3.0, except a system's own charts, which the run's result lists. */
+    /** The names of the charts, except a system's own charts, which the run's result lists. */
     private static final String CHARTS = "timeline|throughput|latency|quantiles|zones|percentiles|distribution|messages"
             + "|attempts|latency-breakdown|balance|shrunk|likelihood|load|moved|failure|algorithms";
 
     private static final String CHART_ENDING = "((-dark)?\\.png|\\.svg|\\.csv)$";
-    private static final Pattern RECENT_VERSION = Pattern.compile("\"orrery\" ?: ?\"(?!0\\.[123]\\.)");
+
     private static final int HEADER_BYTES = 4096;
     private static final String DOCUMENT = "\\A\\{\\s*\"format\" ?: ?\"orrery-";
     private static final String PAGE = "(?s)Content-Security-Policy.* · Orrery</title>";
-
-    private static final String EXPORT_HEADERS = String.join(
-            "|",
-            "\\A\\{\"displayTimeUnit\":\"ns\",\"metadata\":\\{\"scenario\":",
-            "\\A\\(\\?<event>.*\\R.*\\R=== \\S+ seed 0x",
-            "\\Aoperation,client,process,f,key,input,output,outcome,",
-            "\\A#\\[Logged with orrery",
-            "\\A---- MODULE \\w+ ----\\R\\\\\\* A run of .*, seed 0x");
-
-    /**
-     * The files that a command wrote next to its main file.
-     *
-     * @param main the file that identifies the directory by its header
-     * @param names a pattern for the other files' names
-     */
-    record Layout(OutputKind kind, String main, String names) {}
-
-    static final List<Layout> LAYOUTS = List.of(
-            new Layout(OutputKind.RUN, RunFolder.RESULT, RUN_FILES),
-            new Layout(OutputKind.RUN, RunFolder.STUDY, "[^/]+\\.csv"),
-            new Layout(
-                    OutputKind.BALANCE,
-                    "balance.json",
-                    "(nodes|balance|hot-keys|changes|moves|failures|failover|algorithms)\\.csv"),
-            new Layout(OutputKind.LATENCY, RunFolder.REPORT, ""),
-            new Layout(OutputKind.PLAY, "index.html", "engine-for-old-browsers\\.js"),
-            new Layout(OutputKind.PLAY, "play.html", "(engine.*|site)\\.js|(consensus|hashing|isolation|locks)\\.png"),
-            new Layout(OutputKind.GALLERY, "gallery.json", "[^/]+\\.png"));
 
     private KnownFiles() {}
 
@@ -65,26 +47,18 @@ final class KnownFiles {
             case CASE, CORPUS ->
                 "\\A# (A failing run, .*`orrery shrink`|Written by orrery maelstrom)|" + DOCUMENT + "shrunk";
             case JUNIT -> "\\A<\\?xml.*\\R<testsuite name=\"orrery ";
-            case EXPORT -> EXPORT_HEADERS;
+
             case GALLERY -> "\\A\\{\\s*\"\\w+\" ?: ?\"0x";
             case SUMMARY -> DOCUMENT + "|" + PAGE + "|\\A# (A failing run, |from )";
             default -> DOCUMENT + "|" + PAGE;
         };
-        return Pattern.compile(header).matcher(start(file)).find();
-    }
-
-    /** Returns whether a file is from a version that writes manifests. If it is not listed, it is a copy, and the files next to it may be the user's. */
-    static boolean isRecent(Path file) throws IOException {
-        return RECENT_VERSION.matcher(start(file)).find();
-    }
-
-    private static String start(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(HEADER_BYTES), StandardCharsets.UTF_8);
+            String start = new String(in.readNBytes(HEADER_BYTES), StandardCharsets.UTF_8);
+            return Pattern.compile(header).matcher(start).find();
         }
     }
 
-    /** Returns the chart files that an earlier version wrote to a directory, without the user's copies under other names. */
+    /** Returns the chart files that Orrery wrote to a directory, without the user's copies under other names. */
     static List<String> charts(Path directory) throws IOException {
         Path file = directory.resolve(RunFolder.RESULT);
         String result = Files.isRegularFile(file) ? new String(Files.readAllBytes(file), StandardCharsets.UTF_8) : "";

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /** The checksums of the files that a run's services could read. A run does not store these files, and other files give another run. */
 public final class MountChecksums {
-    private static final String FILE = "mounts.txt";
+    static final String FILE = "mounts.txt";
     private static final int MAX_LISTED = 5;
 
     private MountChecksums() {}

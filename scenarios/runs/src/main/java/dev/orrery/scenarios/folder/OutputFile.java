@@ -48,7 +48,7 @@ public final class OutputFile implements AutoCloseable {
         String name = String.valueOf(file.getFileName());
         Draft draft = Draft.begin(file.resolveSibling(""), kind);
         try {
-            if (kind == OutputKind.EXPORT && Ownership.isInput(file)) {
+            if (kind == OutputKind.EXPORT) {
                 draft.check(List.of(name));
             }
             return new OutputFile(draft.open(name), draft);

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.folder;
 
+import java.util.List;
+
 /** A kind of output, which determines the existing files that it may replace. The names are stored in the {@link Manifest}. */
 public enum OutputKind {
     /** The files of a run or a study. */
@@ -20,7 +22,7 @@ public enum OutputKind {
     CORPUS,
     /** A JUnit report. */
     JUNIT,
-    /** A file in another tool's format. */
+    /** A file in another tool's format. It replaces any file that is not an input. */
     EXPORT,
     /** A file that belongs to the user once it is written, and that must not exist yet. */
     NEW,
@@ -29,6 +31,18 @@ public enum OutputKind {
 
     /** Returns whether this output may replace another. Where the user chooses the file name, a different kind indicates a mistake. */
     boolean mayReplace(String other) {
-        return name().equals(other) || (this != CASE && this != JUNIT && this != EXPORT);
+        return name().equals(other) || (this != CASE && this != JUNIT);
+    }
+
+    /** Returns the files that identify a directory without a manifest. The files of other kinds each identify themselves. */
+    List<String> mainFiles() {
+        return switch (this) {
+            case RUN -> List.of(RunFolder.RESULT, RunFolder.STUDY);
+            case BALANCE -> List.of("balance.json");
+            case LATENCY -> List.of(RunFolder.REPORT);
+            case PLAY -> List.of("index.html", "play.html");
+            case GALLERY -> List.of("gallery.json");
+            default -> List.of();
+        };
     }
 }

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -18,20 +17,15 @@ final class Ownership {
     private final OutputKind kind;
     private final List<Manifest.Line> lines;
 
-    /** The results in the directory that were written without a manifest. */
-    private final List<KnownFiles.Layout> unlisted = new ArrayList<>();
+    /** Whether the directory has a result of this kind that no manifest lists. */
+    private boolean hasUnlistedResult;
 
     Ownership(Path directory, OutputKind kind, Manifest manifest) throws IOException {
         this.directory = directory;
         this.kind = kind;
         this.lines = manifest.lines();
-        for (KnownFiles.Layout layout : KnownFiles.LAYOUTS) {
-            if (layout.kind() == kind
-                    && KnownFiles.hasHeader(directory.resolve(layout.main()), kind)
-                    && !KnownFiles.isRecent(directory.resolve(layout.main()))
-                    && listedKind(layout.main()) == null) {
-                unlisted.add(layout);
-            }
+        for (String main : kind.mainFiles()) {
+            hasUnlistedResult |= !isListed(main) && KnownFiles.hasHeader(directory.resolve(main), kind);
         }
     }
 
@@ -42,7 +36,8 @@ final class Ownership {
         if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             return null;
         }
-        if (isInput(file)) {
+        // An export reads the files of the run directory that it is given.
+        if (isInput(file) || (kind == OutputKind.EXPORT && isInput(directory) && KnownFiles.RUN_FILES.contains(name))) {
             return "it is an input of this command; choose another output path";
         }
         String reason = whyForeign(name, file);
@@ -53,19 +48,19 @@ final class Ownership {
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return Files.isDirectory(file) ? "it is a directory" : "it is not a regular file";
         }
-        if (Files.size(file) == 0) {
+        if (kind == OutputKind.EXPORT || Files.size(file) == 0) {
             return null;
         }
         String listed = listedKind(name);
         if (listed != null) {
             return kind.mayReplace(listed) ? null : "it is part of a different result";
         }
-        if (isListed(name) && unlisted.isEmpty()) {
+        if (isListed(name)) {
             return "it has changed since Orrery wrote it";
         }
-        boolean isKnown = KnownFiles.hasHeader(file, kind)
-                || unlisted.stream().anyMatch(layout -> name.matches(layout.names()))
-                || ((name.startsWith(RunFolder.CHARTS + "/") || !unlisted.isEmpty()) && KnownFiles.isChart(file));
+        boolean isKnown = hasUnlistedResult
+                || KnownFiles.hasHeader(file, kind)
+                || (name.startsWith(RunFolder.CHARTS + "/") && KnownFiles.isChart(file));
         return isKnown ? null : "it is not an earlier result of this command";
     }
 
@@ -73,12 +68,8 @@ final class Ownership {
     Set<String> earlierResult(Collection<String> except) throws IOException {
         Set<String> names = new TreeSet<>();
         lines.stream().filter(line -> line.kind().equals(kind.name())).forEach(line -> names.add(line.name()));
-        if (!unlisted.isEmpty()) {
-            if (kind == OutputKind.RUN) {
-                Staging.names(directory, 1).stream()
-                        .filter(name -> name.matches(KnownFiles.RUN_FILES))
-                        .forEach(names::add);
-            }
+        if (hasUnlistedResult) {
+            names.addAll(kind == OutputKind.RUN ? KnownFiles.RUN_FILES : List.of());
             names.addAll(KnownFiles.charts(directory));
         }
         Set<String> deletable = new TreeSet<>();

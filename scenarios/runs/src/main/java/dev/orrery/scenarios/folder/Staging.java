@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -207,11 +208,11 @@ final class Staging {
         }
         try (lock) {
             OPEN.remove(folder);
-            restore(OUTGOING, "");
+            restore(OUTGOING, name -> false);
             // Versions up to 0.3.0 moved the whole run directory, with the user's files, to "old".
             if (Files.exists(folder.resolve(REPLACED)) || Files.exists(folder.resolve("old"))) {
-                restore(NEW, "");
-                restore("old", KnownFiles.RUN_FILES + "|charts/.*");
+                restore(NEW, name -> false);
+                restore("old", name -> KnownFiles.RUN_FILES.contains(name) || name.startsWith("charts/"));
             }
             delete(path());
         }
@@ -219,9 +220,9 @@ final class Staging {
         delete(folder);
     }
 
-    private void restore(String part, String exceptPattern) throws IOException {
+    private void restore(String part, Predicate<String> except) throws IOException {
         for (String name : names(folder.resolve(part), Integer.MAX_VALUE)) {
-            if (!name.matches(exceptPattern) && Files.notExists(target.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+            if (!except.test(name) && Files.notExists(target.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 move(folder.resolve(part).resolve(name), target.resolve(name));
             }
         }

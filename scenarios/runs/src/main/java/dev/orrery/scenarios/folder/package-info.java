@@ -2,9 +2,9 @@
  * Output files: the writer that all commands use ({@link dev.orrery.scenarios.folder.Draft}), the run directories
  * {@code runs/<scenario>/<seed>/}, and the {@code latest} links to the newest run.
  *
- * <p>The file {@code .orrery-files} lists a directory's outputs with their checksums. An existing file is replaced only if it is listed and
- * unchanged, is empty or equal to the new content, has Orrery's header for the same kind of output, or belongs to a directory from 0.3.0 or earlier.
- * Exported histories, Mermaid and HGRM files have no such header. An input is never replaced.
+ * <p>The file {@code .orrery-files} lists a directory's outputs with their checksums. A listed file is replaced only if it is
+ * unchanged. Without that list, the header of a result's main file identifies the result as Orrery's. An export replaces any file. An empty file
+ * has nothing to lose, and an input is never replaced.
  *
  * <p>A result is written to a hidden directory, and moved into place when it is complete. If the process is killed during the move, the next command
  * that writes there undoes or completes it. Two commands that write the same result take turns, provided that the file system has locks. A sweep's

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 final class DraftTest {
     @TempDir
@@ -48,11 +49,41 @@ final class DraftTest {
     }
 
     @Test
-    void copyOfARecentMainFileDoesNotClaimItsNeighbours() throws Exception {
-        create("{\"format\":\"orrery-balance\",\"orrery\":\"0.4.0\"}", "balance.json");
+    void mainFileOfAnotherToolDoesNotClaimItsNeighbours() throws Exception {
+        create("{\"format\":\"other\"}", "balance.json");
         create("mine", "nodes.csv");
-        assertThrows(FolderException.class, () -> result(OutputKind.BALANCE, "new", "balance.json", "nodes.csv"));
+        assertThrows(FolderException.class, () -> result(OutputKind.BALANCE, "new", "nodes.csv"));
         assertEquals("mine", files().get("nodes.csv"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"EXPORT", "NEW", "FORCED"})
+    void editedMainFileSurvivesDespiteItsHeader(OutputKind kind) throws Exception {
+        String main = kind.mainFiles().stream().findFirst().orElse("a");
+        String page = "Content-Security-Policy <title>a · Orrery</title>";
+        result(kind, page, main);
+        create(page + "mine", main);
+        assertThrows(FolderException.class, () -> result(kind, "new", main));
+        assertEquals(Map.of(main, page + "mine"), files());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.3.0", "0.4.0"})
+    void runThatLostItsManifestIsReplacedAsAWhole(String version) throws Exception {
+        create("{\"format\":\"orrery-result\",\"orrery\":\"" + version + "\"}", "result.json");
+        create("old", "history.edn", "trace.jsonl", "mounts.txt", "notes.txt");
+        result(OutputKind.RUN, "new", "result.json", "history.edn");
+        assertEquals(Map.of("result.json", "new", "history.edn", "new", "notes.txt", "old"), files());
+    }
+
+    @Test
+    void exportReplacesAnyFileAndLeavesNoManifest() throws Exception {
+        create("mine", "a");
+        OutputFile.write(directory.resolve("a"), OutputKind.EXPORT, "new");
+        assertEquals(Map.of("a", "new"), files());
+        assertArrayEquals(new String[] {"a"}, directory.toFile().list());
     }
 
     @Test
@@ -86,10 +117,10 @@ final class DraftTest {
     @Test
     void onlyUnchangedFilesOfTheSameKindAreDeleted() throws Exception {
         result(OutputKind.RUN, "old", "a", "charts/b", "charts/edited");
-        result(OutputKind.EXPORT, "export", "c");
+        result(OutputKind.JUNIT, "junit", "c");
         create("mine", "charts/own", "charts/edited");
         result(OutputKind.RUN, "new", "a");
-        assertEquals(Map.of("a", "new", "c", "export", "charts/own", "mine", "charts/edited", "mine"), files());
+        assertEquals(Map.of("a", "new", "c", "junit", "charts/own", "mine", "charts/edited", "mine"), files());
     }
 
     @Test
@@ -107,9 +138,12 @@ final class DraftTest {
     @Test
     void exportDoesNotReplaceAFileOfARun() throws Exception {
         result(OutputKind.RUN, "run", "history.edn");
-        assertThrows(
-                FolderException.class,
-                () -> OutputFile.write(directory.resolve("history.edn"), OutputKind.EXPORT, "export"));
+        new Invocation(List.of(directory), message -> {}).run(() -> {
+            assertThrows(
+                    FolderException.class,
+                    () -> OutputFile.write(directory.resolve("history.edn"), OutputKind.EXPORT, "export"));
+            return 0;
+        });
         assertEquals(Map.of("history.edn", "run"), files());
     }
 
@@ -155,6 +189,7 @@ final class DraftTest {
     @ParameterizedTest
     @CsvSource({
         "JUNIT, ''",
+        "JUNIT, new",
         "EXPORT, new",
         "EXPORT, '#[Logged with orrery, a seed 0x1]'",
         "CASE, '# A failing run, as small as `orrery shrink` makes it.'"
