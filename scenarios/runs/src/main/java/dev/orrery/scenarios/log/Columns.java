@@ -42,6 +42,8 @@ final class Columns {
 
     private final Map<LogField, LatencyUnit> units = new EnumMap<>(LogField.class);
 
+    private int examinedNames;
+
     /** Assigns the meanings, with the help of the first lines and the user's list of fields, which may be empty. */
     Columns(Rows rows, Sample head, String given) throws IOException {
         this.rows = rows;
@@ -57,14 +59,7 @@ final class Columns {
                     .findFirst()
                     .ifPresent(name -> fields.put(field, new int[] {rows.names().indexOf(name)}));
         }
-        // Any of several such fields can report a failure.
-        for (LogField field : List.of(LogField.GRPC, LogField.ERROR)) {
-            fields.replace(
-                    field,
-                    field.among(rows.names()).stream()
-                            .mapToInt(rows.names()::indexOf)
-                            .toArray());
-        }
+        findFailureFields();
         if (dialect == Dialect.OTHER) {
             preferHttpStatus();
         }
@@ -88,6 +83,24 @@ final class Columns {
                 && has(LogField.END)
                 && !chosenByUser.contains(LogField.DURATION)) {
             fields.remove(LogField.DURATION);
+        }
+    }
+
+    /** Finds the fields that can report a failure, if the last row has added names. A log may have several such fields. */
+    void findFailureFields() {
+        if (examinedNames == rows.names().size()) {
+            return;
+        }
+        examinedNames = rows.names().size();
+        for (LogField field : List.of(LogField.GRPC, LogField.ERROR, LogField.SUCCESS)) {
+            int[] found = field.among(rows.names()).stream()
+                    .mapToInt(rows.names()::indexOf)
+                    .toArray();
+            // Without a status, a new flag would change the outcome of the earlier rows that lacked it.
+            boolean isSettled = field == LogField.SUCCESS && (has(field) || !has(LogField.STATUS));
+            if (found.length > 0 && !isSettled && !chosenByUser.contains(field)) {
+                fields.put(field, found);
+            }
         }
     }
 
@@ -221,10 +234,15 @@ final class Columns {
         return fields.getOrDefault(field, NONE);
     }
 
-    /** Returns a field of the current row; an empty string if it has no value. */
+    /** Returns the current row's first value with a meaning; an empty string if it has none. */
     String get(LogField field) {
-        int[] indices = fields.get(field);
-        return indices == null ? "" : rows.get(indices[0]);
+        for (int index : indices(field)) {
+            String value = rows.get(index);
+            if (!value.isEmpty()) {
+                return value;
+            }
+        }
+        return "";
     }
 
     /** Returns the field at an index; an empty string for -1. */
@@ -259,9 +277,10 @@ final class Columns {
 
     Stream<String> values(String name) {
         int index = rows.names().indexOf(name);
-        return index < 0
-                ? Stream.empty()
-                : sample.stream().map(row -> row.get(index)).filter(value -> !value.isEmpty());
+        return sample.stream()
+                .filter(row -> index >= 0 && index < row.size())
+                .map(row -> row.get(index))
+                .filter(value -> !value.isEmpty());
     }
 
     /** Returns the number of the first rows. */

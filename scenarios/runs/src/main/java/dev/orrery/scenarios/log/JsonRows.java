@@ -23,7 +23,7 @@ import tools.jackson.core.json.JsonFactory;
 
 /**
  * Lines with one JSON object or EDN map each. A nested field has a name such as {@code request.uri}, and an array stands for its
- * last element. The first lines of the file determine the names.
+ * last element. The first lines of the file determine the names, except for the signs of a failure.
  */
 final class JsonRows implements Rows {
     private static final JsonFactory JSON = new JsonFactory();
@@ -33,10 +33,12 @@ final class JsonRows implements Rows {
     private static final class Node {
         final Map<String, Node> children = new LinkedHashMap<>();
         final String path;
+        final boolean isError;
         int index = -1;
 
         Node(String path) {
             this.path = path;
+            isError = !LogField.ERROR.among(List.of(path)).isEmpty();
         }
     }
 
@@ -46,7 +48,7 @@ final class JsonRows implements Rows {
     private boolean learning = true;
 
     JsonRows(List<String> sample) {
-        // The first error may come long after the first lines, and may be an object.
+        // With this, --log-format can name the usual field even if the first lines have no error.
         parse("{\"error\":null}");
         sample.forEach(this::parse);
         learning = false;
@@ -98,22 +100,26 @@ final class JsonRows implements Rows {
     }
 
     private void set(Node node, @Nullable String value) {
-        if (learning && node.index < 0) {
+        if (node.index < 0) {
             node.index = names.size();
-            // These prefixes give k6's tags the names of its CSV columns, and Caddy's headers the names in nginx.
-            names.add(Lines.encoded(
-                    node.path.substring(1).replace("data.tags.", "").replace("request.headers.", "http_")));
+            names.add(Lines.encoded(nameOf(node.path)));
             values.add("");
         }
-        if (node.index >= 0 && value != null) {
+        if (value != null) {
             values.set(node.index, value);
         }
     }
 
+    /** Gives k6's tags the names of its CSV columns, and Caddy's headers the names in nginx. */
+    private static String nameOf(String path) {
+        return path.substring(1).replace("data.tags.", "").replace("request.headers.", "http_");
+    }
+
     private @Nullable Node child(Node node, String name) {
-        return learning
-                ? node.children.computeIfAbsent(name, key -> new Node(node.path + "." + key))
-                : node.children.get(name);
+        return node.children.computeIfAbsent(name, key -> {
+            String path = node.path + "." + key;
+            return learning || LogField.mayReportFailure(nameOf(path)) ? new Node(path) : null;
+        });
     }
 
     private Line parseEdn(String text) {
@@ -138,8 +144,8 @@ final class JsonRows implements Rows {
 
     private void readObject(JsonParser parser, Node node) {
         for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-            if (node.index >= 0) {
-                values.set(node.index, "{...}");
+            if (node.index >= 0 || node.isError) {
+                set(node, "{...}");
             }
             Node child = child(node, name);
             parser.nextToken();

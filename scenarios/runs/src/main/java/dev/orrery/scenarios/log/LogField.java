@@ -43,6 +43,9 @@ public enum LogField {
     private static final Pattern HTTP_OBJECT =
             Pattern.compile("(?i)^(?:(?:http|(?:http_?)?(?:request|response)|req|res)\\.)++");
 
+    /** The plain names of the fields that a log may have only on the lines of failed requests, each after a space. */
+    private static final String FAILURE_NAMES = String.join(" ", "", GRPC.names, SUCCESS.names, ERROR.names);
+
     private final String names;
 
     LogField(String names) {
@@ -87,6 +90,11 @@ public enum LogField {
 
     private static @Nullable LatencyUnit unitAfter(String name, String field) {
         return field.startsWith(name) ? LatencyUnit.named(field.substring(name.length())) : null;
+    }
+
+    /** Returns whether a field, or a field nested in it, may report a failure. */
+    static boolean mayReportFailure(String name) {
+        return FAILURE_NAMES.contains(" " + plain(name));
     }
 
     boolean isTime() {

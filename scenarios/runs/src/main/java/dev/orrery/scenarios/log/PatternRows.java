@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -91,13 +92,27 @@ final class PatternRows implements Rows {
         for (String each : sample) {
             if (matches(each)) {
                 fittingLines++;
-                PAIR.matcher(each)
-                        .region(tail, each.length())
-                        .results()
-                        .filter(pair -> pair.group(1) != null)
-                        .forEach(this::addPair);
+                addPairs(name -> true);
             }
         }
+    }
+
+    private void addPairs(Predicate<String> wanted) {
+        PAIR.matcher(line)
+                .region(tail, line.length())
+                .results()
+                .filter(pair -> pair.group(1) != null && wanted.test(pair.group(1)))
+                .forEach(this::addPair);
+    }
+
+    /** Returns whether the line may have a pair with a new name. This is much faster than splitting it into pairs. */
+    private boolean hasNewPair() {
+        for (int at = line.indexOf('=', tail); at >= 0; at = line.indexOf('=', at + 1)) {
+            if (!pairs.contains(line.substring(Math.max(0, line.lastIndexOf(' ', at)), at + 1))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Adds a field. The abbreviations from nginx's guides count only if their values look as nginx writes them. */
@@ -124,6 +139,9 @@ final class PatternRows implements Rows {
     @Override
     public Line read(String text, Lines rest) {
         if (matches(text)) {
+            if (hasNewPair()) {
+                addPairs(LogField::mayReportFailure);
+            }
             return Line.ROW;
         }
         return REQUEST.matcher(text).find() || !(names.contains("request") || names.contains("request_method"))

@@ -83,6 +83,7 @@ public final class RequestReader {
             String text =
                     line.startsWith(TextStream.UTF_8_MARK) ? line.substring(TextStream.UTF_8_MARK.length()) : line;
             Rows.Line kind = text.isBlank() ? Rows.Line.HEADER : columns.rows.read(text, lines);
+            columns.findFailureFields();
             if (kind == Rows.Line.ROW && filter.accepts(number)) {
                 return current(number);
             }

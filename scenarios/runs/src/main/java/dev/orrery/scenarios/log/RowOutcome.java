@@ -51,7 +51,7 @@ final class RowOutcome {
      */
     Result read(boolean isFinished, boolean isGrpc, long line) throws InvalidLineException {
         String status = isGrpc ? "" : columns.integer(LogField.STATUS);
-        String grpc = isGrpc ? columns.integer(LogField.STATUS) : grpcStatus();
+        String grpc = isGrpc ? columns.integer(LogField.STATUS) : columns.get(LogField.GRPC);
         String hidden = grpc.isEmpty() || grpc.equals("0") || grpc.equalsIgnoreCase("OK")
                 ? abortDespite(status)
                 : "gRPC " + grpc;
@@ -62,16 +62,6 @@ final class RowOutcome {
                 outcome,
                 Lines.decoded(hidden.isEmpty() ? status : (status + " " + hidden).strip()),
                 outcome == Outcome.OK ? "" : Lines.decoded(message(status)));
-    }
-
-    /** Returns the status of gRPC, which sends its errors in a header or a trailer of a response with the status 200. */
-    private String grpcStatus() {
-        for (int field : columns.indices(LogField.GRPC)) {
-            if (!columns.rows.get(field).isEmpty()) {
-                return columns.rows.get(field);
-            }
-        }
-        return "";
     }
 
     /** Returns the flags that say that a response broke off after its successful status; otherwise an empty string. */

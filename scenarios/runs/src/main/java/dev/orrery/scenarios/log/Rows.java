@@ -16,7 +16,7 @@ interface Rows {
         UNREADABLE
     }
 
-    /** Returns the names of the fields. */
+    /** Returns the names of the fields. A later row can add a field that {@linkplain LogField#mayReportFailure may report a failure}. */
     List<String> names();
 
     /** Reads the row that starts with a line, and may continue on the following lines. */
