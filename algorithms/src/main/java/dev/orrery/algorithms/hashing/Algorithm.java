@@ -2,7 +2,10 @@ package dev.orrery.algorithms.hashing;
 
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The hashing algorithms, by name. Some have a size: the one number that can be chosen. */
 public enum Algorithm {
@@ -92,8 +95,7 @@ public enum Algorithm {
             case PARTITIONS -> Partitions.of(members, 1 << 14);
             case REDIS -> RedisSlots.of(members);
             case RENDEZVOUS -> Rendezvous.of(members);
-            case JUMP -> Jump.of(members);
-            case JUMPBACK -> JumpBackHash.of(members);
+
             case MULTIPROBE -> MultiProbe.of(members, 21);
             case MAGLEV -> Maglev.of(members);
             case ANCHOR -> AnchorHash.of(members, 2 * members.size());
@@ -101,27 +103,43 @@ public enum Algorithm {
             case MEMENTO -> MementoHash.of(members);
             case CHOOSE_K -> ChooseK.of(members);
             case BOUNDED -> place(members, 25);
-            case MODULO -> Modulo.of(members);
+
             case NGINX -> Nginx.consistent(ServerList.of(members));
             case HAPROXY -> Haproxy.consistent(ServerList.of(members));
             case TWEMPROXY -> Twemproxy.of(ServerList.of(members), Twemproxy.Pool.DEFAULT);
             case KAFKA -> Kafka.of(members, HashFunction.MURMUR2);
             case ENVOY -> place(members, Envoy.RING_SIZE);
+            default -> Objects.requireNonNull(numbered(members, false), "this algorithm has no placement");
         };
     }
 
     /** Returns whether the algorithm numbers its buckets by name, and can number them in the given order instead. */
     public boolean ordersByName() {
-        return this == JUMP || this == JUMPBACK || this == MODULO;
+        return numbered(Members.named("a"), false) != null;
+    }
+
+    /** Lists the algorithms that {@linkplain #ordersByName order by name} for a sentence, with a conjunction before the last. */
+    public static String orderedByName(String conjunction) {
+        return Arrays.stream(values())
+                .filter(Algorithm::ordersByName)
+                .map(Algorithm::toString)
+                .collect(Collectors.joining(", "))
+                .replaceFirst(", (\\S+)$", " " + conjunction + " $1");
     }
 
     /** Creates a placement like {@link #place(Members)}, but an algorithm that {@link #ordersByName} uses the given order. */
     public Placement placeAsGiven(Members members) {
+        Placement numbered = numbered(members, true);
+        return numbered == null ? place(members) : numbered;
+    }
+
+    /** Creates the placement of an algorithm that numbers its buckets by name or as given; null for the other algorithms. */
+    private @Nullable NameOrder numbered(Members members, boolean asGiven) {
         return switch (this) {
-            case JUMP -> new Jump(members, true);
-            case JUMPBACK -> new JumpBackHash(members, true);
-            case MODULO -> new Modulo(members, true);
-            default -> place(members);
+            case JUMP -> new Jump(members, asGiven);
+            case JUMPBACK -> new JumpBackHash(members, asGiven);
+            case MODULO -> new Modulo(members, asGiven);
+            default -> null;
         };
     }
 

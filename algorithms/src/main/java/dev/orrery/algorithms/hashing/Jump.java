@@ -11,15 +11,6 @@ public final class Jump extends NameOrder {
     }
 
     /**
-     * Creates a placement.
-     *
-     * @throws IllegalArgumentException if their weights differ
-     */
-    public static Jump of(Members members) {
-        return new Jump(members, false);
-    }
-
-    /**
      * Returns the bucket of a hash, with the paper's function.
      *
      * @param buckets the number of buckets, at least 1

@@ -16,15 +16,6 @@ public final class JumpBackHash extends NameOrder {
         super(members.requireEqualWeights("jumpback"), asGiven);
     }
 
-    /**
-     * Creates a placement.
-     *
-     * @throws IllegalArgumentException if their weights differ
-     */
-    public static JumpBackHash of(Members members) {
-        return new JumpBackHash(members, false);
-    }
-
     /** Returns the bucket of a hash, from 0 to {@code buckets - 1}. */
     static int bucket(long hash, int buckets) {
         return HASHER.getBucket(hash, buckets);

@@ -17,7 +17,7 @@
  * <p>Always get a hash from the placement's own {@code hash} method, because the algorithms use different hash functions. To choose the
  * function, wrap a placement: {@code HashFunction.MURMUR3.applyTo(ring)}.
  *
- * <p>{@code jump}, {@code jumpback} and {@code modulo} sort their members by name, with {@code n2} before {@code n10}. To keep your list order
+ * <p>Algorithms such as {@code jump} sort their members by name, with {@code n2} before {@code n10}. To keep your list order
  * instead, use {@code Algorithm.placeAsGiven}. {@code Nginx}, {@code Haproxy}, {@code Twemproxy} and {@code Envoy} create their placements
  * from a {@code ServerList}.
  */

@@ -66,7 +66,7 @@ public final class PlacementOptions {
             names = "--order",
             paramLabel = "ORDER",
             description =
-                    "The order in which jump, jumpback and modulo number the nodes: name (the default) or" + " given.")
+                    "The order in which an algorithm such as jump numbers the nodes: name (the default) or given.")
     private @Nullable String order;
 
     @Option(

@@ -80,7 +80,7 @@ public final class PlacementTableStudy implements StudyProvider {
                                 + " algorithm cannot remove an arbitrary node",
                         "history, order: fraction of keys whose node depends on earlier membership"
                                 + " changes, or on the order of the node list",
-                        "order: jump, jumpback and modulo are measured with --order given; by default,"
+                        "order: " + Algorithm.orderedByName("and") + " are measured with --order given; by default,"
                                 + " Orrery sorts their nodes by name"),
                 tables,
                 List.of(moved(algorithms, rows)));
