@@ -133,6 +133,7 @@ public record BalanceRequest(
                 chosen.group(),
                 chosen.algorithm(),
                 chosen.description(),
+                chosen.settings(),
                 chosen.placement(),
                 chosen.then(),
                 chosen.hashedPart(),

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
+import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.scenarios.invocation.UsageException;
 import java.util.Arrays;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The placement that {@link PlacementOptions} and the node files select.
  *
  * @param description the algorithm and its settings, such as {@code nginx (hash consistent)}
+ * @param settings the settings of a configurable load balancer; null for other algorithms
  * @param then the placement for the nodes of {@code --then}, which may use another hash function
  * @param notes what was detected in the node files
  * @param warnings reasons why the result may not be what the user meant
@@ -33,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record ChosenPlacement(
         Algorithm algorithm,
         String description,
+        @Nullable BalancerSettings settings,
         Placement placement,
         @Nullable Placement then,
         List<String> notes,

@@ -167,9 +167,7 @@ public final class PlacementChooser {
             return List.of();
         }
         // With --algorithm, hashing replaces a policy such as least_conn, but an unknown setting may still apply.
-        Stream<String> unknown = Stream.ofNullable(group.unsupported())
-                .filter(reason -> !reason.endsWith("does not hash"))
-                .map(reason -> group.title() + " uses " + reason);
+        Stream<String> unknown = Stream.ofNullable(group.unmodelled()).map(reason -> group.title() + " uses " + reason);
         return Stream.concat(group.caveats().stream(), unknown)
                 .map(caveat -> ControlCharacters.escape(origin + ": " + caveat))
                 .toList();
@@ -180,6 +178,7 @@ public final class PlacementChooser {
         return new ChosenPlacement(
                 first.algorithm(),
                 first.description(),
+                settings,
                 first.placement(),
                 then,
                 notes.stream().map(ControlCharacters::escape).toList(),
@@ -251,7 +250,7 @@ public final class PlacementChooser {
                 client == null || algorithm == Algorithm.KETAMA || algorithm == Algorithm.KAFKA,
                 "--client",
                 "ketama or kafka");
-        require(order == null || algorithm.ordersByName(), "--order", "jump, jumpback or modulo");
+        require(order == null || algorithm.ordersByName(), "--order", Algorithm.orderedByName("or"));
         require(hashTag == null || algorithm == Algorithm.TWEMPROXY, "--hash-tag", "twemproxy");
         if (size != null && algorithm.size().isEmpty()) {
             throw new IllegalArgumentException(algorithm + " does not accept a size");

@@ -8,7 +8,9 @@ import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.algorithms.hashing.Spillover;
 import dev.orrery.scenarios.keys.KeyCounts;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /** The node of each key under a placement, and the load that follows from it. */
@@ -134,11 +136,22 @@ final class Assignment {
         return owners[key];
     }
 
-    /** Counts the replicas on each node, including the first replica of each key. */
-    Load replicas(int count, boolean acrossZones) {
-        if (count == 1 || !(placement instanceof ReplicatedPlacement replicated)) {
-            return usage.keys();
+    /** Returns the loads that the keys and the placement provide, by name. */
+    Map<String, Load> loads(int replicas, boolean acrossZones) {
+        Map<String, Load> loads = new LinkedHashMap<>();
+        loads.put("keys", usage.keys());
+        loads.put("requests", usage.requests());
+        if (usage.bytes().total() > 0) {
+            loads.put("bytes", usage.bytes());
         }
+        if (replicas > 1 && placement instanceof ReplicatedPlacement replicated) {
+            loads.put("replicas", replicas(replicated, replicas, acrossZones));
+        }
+        return loads;
+    }
+
+    /** Counts the replicas on each node, including the first replica of each key. */
+    private Load replicas(ReplicatedPlacement replicated, int count, boolean acrossZones) {
         long[] replicas = new long[nodes().size()];
         for (long hash : hashes) {
             for (Member node :

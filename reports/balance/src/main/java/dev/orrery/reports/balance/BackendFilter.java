@@ -10,8 +10,7 @@ import dev.orrery.scenarios.log.RequestReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A filter for the logged requests of one upstream or backend. It also compares the logged servers with the predicted servers. */
@@ -23,7 +22,7 @@ public final class BackendFilter {
     private static final int REQUESTS_PER_STRAY = 100;
 
     private final NodeGroup group;
-    private final Set<String> servers;
+    private final Map<String, String> servers;
     private final @Nullable Placement placement;
     private final boolean keepsAll;
     private final long maxCompared;
@@ -49,16 +48,14 @@ public final class BackendFilter {
         // A rule that is not modelled may apply only late in the log.
         maxCompared = group.caveats().isEmpty() ? MAX_COMPARED : Long.MAX_VALUE;
         logged = new long[placement == null ? 0 : placement.members().size()];
-        servers = group.rules().backends().stream()
-                .map(backend -> backend.server().name())
-                .collect(Collectors.toSet());
+        servers = group.loggedNames();
     }
 
     boolean accepts(LoggedRequest request, String key, RequestReader log) {
         if (keepsAll || servers.isEmpty()) {
             return true;
         }
-        String server = request.server();
+        String server = servers.getOrDefault(request.server(), request.server());
         boolean hasPool = log.has(LogField.POOL) && !group.name().isEmpty();
         boolean isBlind = !hasPool && !log.has(LogField.SERVER);
         Reach reach = isBlind && log.has(LogField.URL)
@@ -73,7 +70,7 @@ public final class BackendFilter {
         kept++;
         keyless += key.isEmpty() ? 1 : 0;
         unrouted += reach == Reach.MAYBE ? 1 : 0;
-        if (!servers.contains(server)) {
+        if (!servers.containsKey(server)) {
             unknown += hasPool || isBlind ? 0 : 1;
         } else if (placement != null && !key.isEmpty() && compared < maxCompared) {
             compared++;

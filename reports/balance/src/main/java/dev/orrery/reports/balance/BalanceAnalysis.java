@@ -22,11 +22,12 @@ public final class BalanceAnalysis {
     /** The maximum number of nodes, and of zones, whose failure is tried. Each failure places all keys again. */
     static final int MAX_FAILURES = 32;
 
-    /** A change or a failure, with its effect. */
-    record WhatIf(String name, Movement movement) {}
+    /** A change or a failure, with its effect. Only a change has {@code loads}, because counting replicas takes time. */
+    record WhatIf(String name, Movement movement, Map<String, Load> loads) {}
 
     final BalanceInput input;
     final Assignment current;
+    final Map<String, Load> loads;
     final Load replicas;
 
     /** The keys, merged if they have the same hashed part and therefore always share a node. */
@@ -55,7 +56,8 @@ public final class BalanceAnalysis {
     public BalanceAnalysis(BalanceInput input, boolean rank, Progress progress) {
         this.input = input;
         current = new Assignment(input.keys(), input.placement());
-        replicas = current.replicas(input.replicas(), input.acrossZones());
+        loads = current.loads(input.replicas(), input.acrossZones());
+        replicas = loads.getOrDefault("replicas", current.usage().keys());
         groups = input.keys().groupedBy(input.hashedPart());
         skew = Skew.of(groups, current.nodes());
         tryChanges();
@@ -81,14 +83,28 @@ public final class BalanceAnalysis {
         Placement then = input.then();
         if (then != null) {
             String name = NodeChange.between(current.nodes(), then.members()).name();
-            changes.add(new WhatIf(name, new Movement(current, new Assignment(input.keys(), then))));
+            changes.add(change(name, new Assignment(input.keys(), then)));
             return;
         }
         List<NodeChange> defaults = NodeChange.defaults(current.nodes());
         // Kafka can add partitions, but not remove them.
         for (NodeChange change : input.algorithm() == Algorithm.KAFKA ? defaults.subList(0, 1) : defaults) {
-            attempt(change.name(), () -> current.under(input.placement().with(change.next())), changes, untriedChanges);
+            attempt(
+                    () -> change(change.name(), current.under(input.placement().with(change.next()))),
+                    changes,
+                    untriedChanges);
         }
+    }
+
+    private WhatIf change(String name, Assignment next) {
+        return new WhatIf(name, new Movement(current, next), next.loads(input.replicas(), input.acrossZones()));
+    }
+
+    private WhatIf failure(String name, List<String> nodes) {
+        Assignment next = input.rules().failover(name) == ProxyRules.Failover.REDISPATCHED
+                ? current.afterRedispatch(name)
+                : current.afterFailure(input.placement().failing(nodes));
+        return new WhatIf(name, new Movement(current, next), Map.of());
     }
 
     private void tryFailures(Progress progress) {
@@ -119,13 +135,7 @@ public final class BalanceAnalysis {
         for (int i = 0; i < groups.size(); i++) {
             progress.report(i, groups.size());
             Map.Entry<String, List<String>> group = groups.get(i);
-            attempt(
-                    group.getKey(),
-                    () -> input.rules().failover(group.getKey()) == ProxyRules.Failover.REDISPATCHED
-                            ? current.afterRedispatch(group.getKey())
-                            : current.afterFailure(input.placement().failing(group.getValue())),
-                    failures,
-                    untriedFailures);
+            attempt(() -> failure(group.getKey(), group.getValue()), failures, untriedFailures);
         }
         if (nodes.size() > MAX_FAILURES && !failures.isEmpty()) {
             untriedFailures.add("only the " + MAX_FAILURES + " nodes with the most requests were tried"
@@ -155,9 +165,9 @@ public final class BalanceAnalysis {
                 / failure.after().nodes().weight();
     }
 
-    private void attempt(String name, Supplier<Assignment> next, List<WhatIf> results, List<String> reasons) {
+    private static void attempt(Supplier<WhatIf> whatIf, List<WhatIf> results, List<String> reasons) {
         try {
-            results.add(new WhatIf(name, new Movement(current, next.get())));
+            results.add(whatIf.get());
         } catch (IllegalArgumentException impossible) {
             if (!reasons.contains(impossible.getMessage())) {
                 reasons.add(String.valueOf(impossible.getMessage()));

@@ -2,6 +2,7 @@ package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.scenarios.keys.KeyCounts;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The subject of a load-balance report.
  *
  * @param description the algorithm and its settings, such as {@code nginx (hash consistent)}
+ * @param settings the settings of a configurable load balancer; null for other algorithms
  * @param then the placement after a planned change; null to try adding and removing one node
  * @param hashedPart a function from a key to the part that decides its node, such as a hash tag
  * @param assumed whether the nodes do not use this placement today
@@ -23,6 +25,7 @@ public record BalanceInput(
         NodeGroup group,
         Algorithm algorithm,
         String description,
+        @Nullable BalancerSettings settings,
         Placement placement,
         @Nullable Placement then,
         UnaryOperator<byte[]> hashedPart,
@@ -38,8 +41,8 @@ public record BalanceInput(
         return algorithm == group.product() ? group.rules() : new ProxyRules();
     }
 
-    /** Returns whether nginx or HAProxy uses a ring, which some of their settings need. */
+    /** Returns whether nginx, HAProxy or Envoy uses a ring, which some of their settings need. */
     boolean hasRing() {
-        return description.contains("consistent");
+        return settings != null && settings.method().matches("consistent|ring-hash");
     }
 }

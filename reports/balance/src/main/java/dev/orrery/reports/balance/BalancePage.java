@@ -110,11 +110,10 @@ final class BalancePage {
                     .close();
         }
         markup.open("dl", "class", "tiles");
-        tables.loads()
-                .forEach((name, load) -> page.tile(
-                        name + ", max/mean",
-                        times(load.maxOverMean()),
-                        "standard deviation " + percent(load.standardDeviation())));
+        analysis.loads.forEach((name, load) -> page.tile(
+                name + ", max/mean",
+                times(load.maxOverMean()),
+                "standard deviation " + percent(load.standardDeviation())));
         analysis.changes.stream()
                 .findFirst()
                 .ifPresent(change ->

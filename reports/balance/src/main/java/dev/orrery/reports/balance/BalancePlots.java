@@ -31,7 +31,7 @@ record BalancePlots(BalanceAnalysis analysis) {
         Members nodes = analysis.current.nodes();
         List<Integer> shown = shown(nodes, analysis.usage().requests());
         List<Group> groups = new ArrayList<>();
-        for (Map.Entry<String, Load> load : new BalanceTables(analysis).loads().entrySet()) {
+        for (Map.Entry<String, Load> load : analysis.loads.entrySet()) {
             groups.add(group(load.getKey(), shown, load.getValue()::relative));
         }
         return new BarPlot("load", "Load per node" + limited(nodes), LOAD, names(nodes, shown), groups, FAIR);

@@ -34,37 +34,12 @@ record BalanceTables(BalanceAnalysis analysis) {
                 .toList();
     }
 
-    /** Returns the loads that the input provides, by name. */
-    Map<String, Load> loads() {
-        Map<String, Load> loads = loads(analysis.usage());
-        if (analysis.input.replicas() > 1) {
-            loads.put("replicas", analysis.replicas);
-        }
-        return loads;
-    }
-
-    /** Returns the same loads without replicas, which are counted only for the current nodes. */
-    Map<String, Load> loads(Usage usage) {
-        Map<String, Load> loads = new LinkedHashMap<>();
-        loads.put("keys", usage.keys());
-        loads.put("requests", usage.requests());
-        if (usage.bytes().total() > 0) {
-            loads.put("bytes", usage.bytes());
-        }
-        return loads;
-    }
-
     Sheet<Integer> nodes(int shown) {
-        Sheet<Integer> sheet = nodes("nodes", analysis.usage(), loads(), shown);
-        return analysis.input.replicas() > 1 ? sheet : sheet.column("replicas", "", COUNT, analysis.replicas::on);
+        return nodes("nodes", analysis.usage(), analysis.loads, shown);
     }
 
     Sheet<Integer> nodesAfter(WhatIf change, int shown) {
-        return nodes(
-                "nodes-after",
-                change.movement().after(),
-                loads(change.movement().after()),
-                shown);
+        return nodes("nodes-after", change.movement().after(), change.loads(), shown);
     }
 
     private static Sheet<Integer> nodes(String name, Usage usage, Map<String, Load> loads, int shown) {
@@ -85,11 +60,11 @@ record BalanceTables(BalanceAnalysis analysis) {
                 .column("fairShare", weighted ? "fair share" : "", FRACTION, usage.keys()::fairShare);
         loads.forEach((what, load) -> sheet.column(what, what, what.equals("bytes") ? BYTES : COUNT, load::on)
                 .column(what + "Load", what.substring(0, what.length() - 1) + " load", RATIO, load::relative));
-        return sheet;
+        return loads.containsKey("replicas") ? sheet : sheet.column("replicas", "", COUNT, usage.keys()::on);
     }
 
     Sheet<Map.Entry<String, Load>> balance() {
-        return new Sheet<>("balance", List.copyOf(loads().entrySet()))
+        return new Sheet<>("balance", List.copyOf(analysis.loads.entrySet()))
                 .column("metric", "load of", TEXT, Map.Entry::getKey)
                 .column("total", "", COUNT, load -> load.getValue().total())
                 .column(

@@ -39,8 +39,7 @@ record Ranking(List<Entry> entries, List<Algorithm> unsupported) {
     }
 
     static Ranking of(Assignment current, BalanceInput input, Progress progress) {
-        String currentName = input.description();
-        Entry own = entry(currentName, true, current);
+        Entry own = entry(input.description(), true, current);
         List<Entry> entries = new ArrayList<>(List.of(own));
         List<Algorithm> unsupported = new ArrayList<>();
         Members nodes = withModerateWeights(current.nodes());
@@ -55,7 +54,7 @@ record Ranking(List<Entry> entries, List<Algorithm> unsupported) {
                         current.keys(),
                         placement,
                         key -> placement.hash(input.hashedPart().apply(key)));
-                if (!currentName.startsWith(algorithm.toString()) || new Movement(current, other).keys() > 0) {
+                if (algorithm != input.algorithm() || new Movement(current, other).keys() > 0) {
                     entries.add(entry(algorithm.toString(), false, other));
                 }
             } catch (IllegalArgumentException notForTheseNodes) {

@@ -7,7 +7,6 @@ import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.TwemproxyHash;
-import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.reports.text.Format;
@@ -17,6 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One sentence of advice. It proposes another setting or algorithm only if the current one gives a node too many keys,
@@ -30,7 +30,7 @@ final class Recommendation {
     private static final double LARGE_MOVE = 0.25;
     private static final int MAX_POINTS = 2_000_000;
     private static final int NGINX_POINTS_PER_WEIGHT = 160;
-    private static final String DISRUPTION = "Plan changes with care: ";
+
     private static final int SAMPLE_PER_NODE = 20_000;
 
     /** Four standard errors of a node's load in that sample. */
@@ -63,17 +63,15 @@ final class Recommendation {
     }
 
     private String advice(List<Threshold.Verdict> verdicts) {
-        String advice = sentence(verdicts) + failover();
+        Optional<String> problem = Optional.ofNullable(problem());
+        String advice = problem.orElseGet(() -> aboutEvenLoad(verdicts)) + failover();
         if (analysis.input.assumed()) {
             return "These nodes do not use hashing now, so this report does not describe their current load. If you switch to hashing: "
                     + advice;
         }
-        return analysis.changes.stream()
-                .filter(change -> analysis.input.then() != null
-                        && change.movement().isDisruptive()
-                        && !advice.startsWith(DISRUPTION))
-                .findFirst()
-                .map(change -> advice + " Also, " + disruption(change))
+        return disruption()
+                .filter(unused -> problem.isPresent() && analysis.input.then() != null)
+                .map(disruption -> advice + " Also, " + disruption)
                 .orElse(advice);
     }
 
@@ -87,7 +85,8 @@ final class Recommendation {
                         : "enable proxy_next_upstream or max_fails.");
     }
 
-    private String sentence(List<Threshold.Verdict> verdicts) {
+    /** Returns the advice if the load is uneven, in doubt or trivial; otherwise null. */
+    private @Nullable String problem() {
         List<String> failed = analysis.input.group().failedMasters();
         if (hasCaveats && !failed.isEmpty()) {
             return "Restore or fail over " + String.join(", ", failed) + " first, because "
@@ -121,16 +120,18 @@ final class Recommendation {
         if (hasCaveats) {
             return "Resolve the warning about the configuration first. If its cause does not affect these keys, check a copy of the file without it.";
         }
+        return null;
+    }
+
+    private String aboutEvenLoad(List<Threshold.Verdict> verdicts) {
         String balanced = "no node gets more than " + times(now) + " its fair share of requests";
-        return analysis.changes.stream()
-                .filter(change -> change.movement().isDisruptive())
-                .findFirst()
-                .map(change -> aboutDisruption(balanced, change))
+        return disruption()
+                .map(disruption -> "Plan changes with care: " + balanced + ", but " + disruption)
                 .or(() -> verdicts.stream()
                         .filter(verdict -> !verdict.passed())
                         .findFirst()
                         .map(verdict -> "Check the exceeded threshold: " + balanced + ", but " + verdict.text() + "."))
-                .orElseGet(() -> planned == null
+                .orElseGet(() -> analysis.input.then() == null
                         ? (analysis.input.assumed()
                                         ? "The load would be even: "
                                         : analysis.unprotected.isEmpty() ? "Keep this setup: " : "The load is even: ")
@@ -146,15 +147,15 @@ final class Recommendation {
         return analysis.usage().keys().relative(busiest) - 1 >= (now - 1) / 3;
     }
 
-    private String aboutDisruption(String balanced, WhatIf change) {
-        return DISRUPTION + balanced + ", but " + disruption(change);
-    }
-
-    private String disruption(WhatIf change) {
-        return "the change '" + change.name() + "' moves "
-                + percent(change.movement().fractionOfKeys()) + " of the keys where consistent hashing would move "
-                + percent(change.movement().minimum())
-                + (analysis.input.algorithm() == Algorithm.HAPROXY ? stableHaproxy() : ".");
+    private Optional<String> disruption() {
+        return analysis.changes.stream()
+                .filter(change -> change.movement().isDisruptive())
+                .findFirst()
+                .map(change -> "the change '" + change.name() + "' moves "
+                        + percent(change.movement().fractionOfKeys())
+                        + " of the keys where consistent hashing would move "
+                        + percent(change.movement().minimum())
+                        + (analysis.input.algorithm() == Algorithm.HAPROXY ? stableHaproxy() : "."));
     }
 
     private String stableHaproxy() {
@@ -238,7 +239,7 @@ final class Recommendation {
                                 factor -> "Multiply every weight by " + factor
                                         + " to get more virtual nodes on the ring");
             case ENVOY ->
-                analysis.input.description().contains("maglev")
+                !analysis.input.hasRing()
                         ? Optional.empty()
                         : smallest(
                                 doublings(placement.table().size()),
@@ -302,7 +303,7 @@ final class Recommendation {
     private Optional<String> avalanche() {
         BalanceInput input = analysis.input;
         return Optional.ofNullable(input.group().settings())
-                .filter(settings -> settings.description().equals(input.description()))
+                .filter(settings -> settings.equals(input.settings()))
                 .flatMap(BalancerSettings::withAvalanche)
                 .flatMap(settings -> {
                     Assignment tried = new Assignment(

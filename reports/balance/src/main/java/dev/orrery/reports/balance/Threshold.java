@@ -5,6 +5,7 @@ import static dev.orrery.reports.text.Format.decimals;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -70,27 +71,32 @@ public record Threshold(String metric, double limit) {
                         "%"));
             }
         } else {
-            BalanceTables tables = new BalanceTables(analysis);
-            Load load = tables.loads().get(metric);
-            if (load != null) {
-                verdicts.add(verdict(metric + " max/mean", load.maxOverMean(), 1, "x"));
-            }
-            Load after = analysis.input.then() == null
-                    ? null
-                    : tables.loads(analysis.changes.get(0).movement().after()).get(metric);
-            if (after != null) {
-                verdicts.add(verdict(metric + " max/mean after the change", after.maxOverMean(), 1, "x"));
+            verdicts.add(verdict(analysis.loads, ""));
+            if (analysis.input.then() != null) {
+                verdicts.add(verdict(analysis.changes.get(0).loads(), " after the change"));
             }
         }
         if (verdicts.isEmpty()) {
-            throw new IllegalArgumentException("the threshold on " + metric + " cannot be checked: "
-                    + switch (metric) {
-                        case MOVED -> "no change was tried; specify one with --then";
-                        case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";
-                        default -> "each key has one node; add --replicas";
-                    });
+            throw uncheckable("");
         }
         return verdicts;
+    }
+
+    private IllegalArgumentException uncheckable(String when) {
+        return new IllegalArgumentException("the threshold on " + metric + " cannot be checked" + when + ": "
+                + switch (metric) {
+                    case MOVED -> "no change was tried; specify one with --then";
+                    case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";
+                    default -> "each key has one node; add --replicas, with an algorithm that supports it";
+                });
+    }
+
+    private Verdict verdict(Map<String, Load> loads, String when) {
+        Load load = loads.get(metric);
+        if (load == null) {
+            throw uncheckable(when);
+        }
+        return verdict(metric + " max/mean" + when, load.maxOverMean(), 1, "x");
     }
 
     /** Prints as many decimals as it takes to show the limit, and to tell the value from it. */

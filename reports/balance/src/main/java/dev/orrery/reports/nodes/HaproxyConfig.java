@@ -225,7 +225,7 @@ final class HaproxyConfig {
             group.settings = group.settings.override(null, hash.isEmpty() ? null : hash, null);
         }
         if (!keyedById && method.equals(BalancerSettings.CONSISTENT)) {
-            group.unsupported = "a hash-key other than id, which Orrery does not model";
+            group.unmodelled = "a hash-key other than id, which Orrery does not model";
         }
     }
 
@@ -256,7 +256,7 @@ final class HaproxyConfig {
         if (algorithm.matches("url_param|hdr\\(.*|rdp-cookie.*")) {
             return HashKey.of(String.join(" ", words.subList(1, words.size())));
         }
-        group.unsupported = "balance " + (algorithm.isEmpty() ? "roundrobin" : algorithm) + ", which does not hash";
+        group.otherPolicy = "balance " + (algorithm.isEmpty() ? "roundrobin" : algorithm);
         return null;
     }
 

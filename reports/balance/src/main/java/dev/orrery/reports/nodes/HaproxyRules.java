@@ -101,7 +101,7 @@ record HaproxyRules(ProxyRules rules) {
     /** Sets the policy for the algorithm of the balance directive, and removes the settings that have no effect. */
     void finish(String algorithm, NodeGroup group) {
         BalancerSettings hashing = group.unhashed == null ? group.settings : null;
-        if (group.unsupported == null && group.unhashed == null) {
+        if (group.unsupported() == null && group.unhashed == null) {
             rules.options.put("policy", "hash");
         } else if (POLICIES.containsKey(algorithm)) {
             rules.options.put("policy", POLICIES.get(algorithm));

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 
 /** Reads the upstream blocks of an nginx configuration, or the directives of one upstream without its braces. */
 final class NginxConfig {
-    /** A comment, a delimiter or a word. Braces inside quotes or in a variable belong to the word. */
-    private static final Pattern TOKEN = Pattern.compile("#.*|[;{}]|(?:\"[^\"]*+\"|'[^']*+'|\\$\\{\\w++}|[^\\s;{}])++");
+    /** The start of an upstream block. Other text, such as the messages of {@code nginx -T}, may precede it. */
+    private static final Pattern UPSTREAM = Pattern.compile("(?:.* )?upstream [\"']?([^\\s\"']+)[\"']?");
 
     private static final Pattern FORMAT =
             Pattern.compile("upstream\\s+\\S+\\s*\\{.*|(http|stream|server|events)\\s*\\{.*|server\\s+\\S.*;");
@@ -57,61 +57,34 @@ final class NginxConfig {
         return lines.stream().anyMatch(line -> FORMAT.matcher(line.text()).matches());
     }
 
-    static List<NodeGroup> read(List<Line> lines) {
-        List<Line> tokens = new ArrayList<>();
-        for (Line line : lines) {
-            Matcher token = TOKEN.matcher(line.text());
-            while (token.find() && !token.group().startsWith("#")) {
-                tokens.add(new Line(line.number(), token.group()));
-            }
+    static List<NodeGroup> read(String text) {
+        NginxTree root = NginxTree.of(text);
+        if (root.children.stream().noneMatch(NginxTree::isBlock)) {
+            return List.of(new NginxConfig("").block(root));
         }
         List<NodeGroup> groups = new ArrayList<>();
-        for (int i = 0; i + 2 < tokens.size(); i++) {
-            if (tokens.get(i).text().equals("upstream")
-                    && tokens.get(i + 2).text().equals("{")) {
-                NginxConfig upstream = new NginxConfig(tokens.get(i + 1).word(0));
-                upstream.group.context = () -> new NginxRoutes(tokens).applyTo(upstream.group, upstream.expression);
-                groups.add(upstream.block(tokens.get(i), tokens.subList(i + 3, tokens.size()), true));
+        for (NginxTree block : root.descendants().filter(NginxTree::isBlock).toList()) {
+            Matcher heading = UPSTREAM.matcher(block.line.text());
+            if (heading.matches()) {
+                NginxConfig upstream = new NginxConfig(heading.group(1));
+                upstream.group.context = () -> new NginxRoutes(root).applyTo(upstream.group, upstream.expression);
+                groups.add(upstream.block(block));
             }
-        }
-        if (tokens.stream().noneMatch(token -> token.text().equals("{"))) {
-            groups.add(new NginxConfig("").block(tokens.get(0), tokens, false));
         }
         return groups;
     }
 
-    private NodeGroup block(Line start, List<Line> tokens, boolean braced) {
-        List<Line> words = new ArrayList<>();
-        boolean closed = !braced;
-        for (Line token : tokens) {
-            if (token.text().equals("}")) {
-                closed = true;
-                break;
-            } else if (!token.text().equals(";")) {
-                words.add(token);
-            } else if (!words.isEmpty()) {
-                String text = String.join(" ", words.stream().map(Line::text).toList());
-                group.read(() -> directive(new Line(words.get(0).number(), text)));
-                words.clear();
-            }
-        }
-        boolean complete = closed;
-        group.read(() -> finish(start, words, complete));
+    private NodeGroup block(NginxTree block) {
+        block.children.forEach(child -> group.read(() -> directive(child)));
+        group.read(() -> finish(block));
         return group;
     }
 
-    private void finish(Line start, List<Line> rest, boolean closed) {
-        if (!rest.isEmpty()) {
-            throw rest.get(0)
-                    .error(
-                            rest.stream().anyMatch(token -> token.text().equals("{"))
-                                    ? "this upstream contains a script or a template: use a file that lists the servers"
-                                    : "this directive does not end with ';'");
+    private void finish(NginxTree block) {
+        if (block.isOpen) {
+            throw block.line.error("this upstream block does not end with '}'");
         }
-        if (!closed) {
-            throw start.error("this upstream block does not end with '}'");
-        }
-        group.requireServer(start);
+        group.requireServer(block.line);
         group.rules.options.put("retries", String.valueOf(group.rules.backends.size() - 1));
         if (!modelled) {
             group.rules.options.remove("policy");
@@ -129,8 +102,14 @@ final class NginxConfig {
         }
     }
 
-    private void directive(Line line) {
-        String name = line.word(0);
+    private void directive(NginxTree directive) {
+        Line line = directive.line;
+        String name = directive.name;
+        if (directive.isBlock()) {
+            throw line.error("this upstream contains a script or a template: use a file that lists the servers");
+        } else if (!directive.delimiter.equals(";")) {
+            throw line.error("this directive does not end with ';'");
+        }
         switch (name) {
             case "server" -> server(line);
             case "hash" -> hash(line);
@@ -140,11 +119,11 @@ final class NginxConfig {
             default -> {
                 if (NOT_HASHING.contains(name)) {
                     group.settings = null;
-                    group.unsupported = name + ", which does not hash";
+                    group.otherPolicy = name;
                     modelled &= POLICIES.containsKey(line.text());
                     group.rules.options.put("policy", POLICIES.getOrDefault(line.text(), ""));
                 } else if (!HARMLESS.matcher(name).matches()) {
-                    group.unsupported = "'" + name + "', which Orrery does not model";
+                    group.unmodelled = "'" + name + "', which Orrery does not model";
                     modelled = false;
                 } else if (name.matches("queue|check")) {
                     group.rules.omit(line, name);

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The directives outside the upstream blocks of an nginx configuration: locations, rewrites, timeouts and retries. */
-final class NginxRoutes {
+record NginxRoutes(NginxTree root) {
     private static final Pattern USES_PATH = Pattern.compile("\\$\\{?(document_)?uri\\b");
     private static final Pattern USES_QUERY = Pattern.compile("\\$\\{?(arg_|args|is_args|query_string)");
     private static final Pattern REDIRECT =
@@ -16,12 +16,6 @@ final class NginxRoutes {
             Pattern.compile("rewrite\\w*( .*)?|try_files .* [/$]\\S*|merge_slashes off");
     private static final Pattern CHANGES_QUERY =
             Pattern.compile("rewrite \\S+ \\S*\\?.*|rewrite_by_lua.*|try_files .* [/$]\\S*|set \\$arg(s|_\\w+) .*");
-
-    private final NginxTree root;
-
-    NginxRoutes(List<Line> tokens) {
-        root = NginxTree.of(tokens);
-    }
 
     /** Adds what these directives say about an upstream, which hashes an expression unless that is empty. */
     void applyTo(NodeGroup group, String expression) {

@@ -1,9 +1,10 @@
 package dev.orrery.reports.nodes;
 
+import dev.orrery.scenarios.input.NginxTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,37 +15,63 @@ final class NginxTree {
     final String name;
     final Line line;
     final List<NginxTree> children = new ArrayList<>();
+
+    /** The delimiter after the directive's words; empty at the end of the file. */
+    final String delimiter;
+
+    /** Whether the directive's block still lacks its closing brace. */
+    boolean isOpen;
+
     private final @Nullable NginxTree parent;
 
-    private NginxTree(String name, Line line, @Nullable NginxTree parent) {
-        this.name = name;
+    private NginxTree(Line line, String delimiter, @Nullable NginxTree parent) {
+        this.name = line.word(0);
         this.line = line;
+        this.delimiter = delimiter;
+        this.isOpen = isBlock();
         this.parent = parent;
     }
 
-    static NginxTree of(List<Line> tokens) {
-        NginxTree root = new NginxTree("", new Line(1, ""), null);
+    static NginxTree of(String file) {
+        String text = file.replaceAll("\r\n?", "\n");
+        NginxTree root = new NginxTree(new Line(1, ""), "", null);
         NginxTree block = root;
-        int start = 0;
-        for (int end = 0; end < tokens.size(); end++) {
-            String token = tokens.get(end).text();
-            if (token.equals("}")) {
-                block = block.parent == null ? root : block.parent;
-                start = end + 1;
-            } else if (token.equals(";") || token.equals("{")) {
-                String text =
-                        tokens.subList(start, end).stream().map(Line::text).collect(Collectors.joining(" "));
-                Line first = tokens.get(start);
-                NginxTree directive = new NginxTree(first.text(), new Line(first.number(), text), block);
-                block.children.add(directive);
-                if (token.equals("{") && block.outwards().count() > MAX_DEPTH) {
-                    throw first.error("blocks are nested more than " + MAX_DEPTH + " deep. Is a '}' missing?");
-                }
-                block = token.equals("{") ? directive : block;
-                start = end + 1;
+        List<String> words = new ArrayList<>();
+        int number = 1;
+        int counted = 0;
+        for (MatchResult token : NginxTokens.of(text)) {
+            while (words.isEmpty() && counted < token.start()) {
+                number += text.charAt(counted++) == '\n' ? 1 : 0;
+            }
+            if (List.of(";", "{", "}").contains(token.group())) {
+                block = block.add(new Line(number, String.join(" ", words)), token.group());
+                words.clear();
+            } else {
+                words.add(token.group().replace('\n', ' '));
             }
         }
+        block.add(new Line(number, String.join(" ", words)), "");
         return root;
+    }
+
+    /** Adds a directive to this block, and returns the block that the next directive belongs to. */
+    private NginxTree add(Line words, String end) {
+        NginxTree directive = new NginxTree(words, end, this);
+        if (directive.isBlock() && outwards().count() > MAX_DEPTH) {
+            throw words.error("blocks are nested more than " + MAX_DEPTH + " deep. Is a '}' missing?");
+        }
+        if (directive.isBlock() || !words.text().isEmpty()) {
+            children.add(directive);
+        }
+        if (end.equals("}") && parent != null) {
+            isOpen = false;
+            return parent;
+        }
+        return directive.isBlock() ? directive : this;
+    }
+
+    boolean isBlock() {
+        return delimiter.equals("{");
     }
 
     /** Returns all directives inside this block, in the order of the file. */

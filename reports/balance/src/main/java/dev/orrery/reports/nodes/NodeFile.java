@@ -28,10 +28,8 @@ public final class NodeFile {
             group.router = (url, status) -> NodeGroup.Reach.MAYBE;
         }
         group.context.run();
-        groups.forEach(other -> other.rules.backends.forEach(
-                backend -> group.foreign.add(backend.server().name())));
-        group.rules.backends.forEach(
-                backend -> group.foreign.remove(backend.server().name()));
+        groups.forEach(other -> group.foreign.addAll(other.loggedNames().keySet()));
+        group.foreign.removeAll(group.loggedNames().keySet());
         return group;
     }
 
@@ -41,7 +39,7 @@ public final class NodeFile {
             return List.of(ClusterNodes.read(lines));
         }
         if (NginxConfig.matches(lines)) {
-            return NginxConfig.read(lines);
+            return NginxConfig.read(text);
         }
         if (HaproxyConfig.matches(lines)) {
             return HaproxyConfig.read(lines);

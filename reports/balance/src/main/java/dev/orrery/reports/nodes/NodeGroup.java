@@ -77,7 +77,10 @@ public final class NodeGroup {
     BalancerSettings settings;
 
     @Nullable
-    String unsupported;
+    String unmodelled;
+
+    @Nullable
+    String otherPolicy;
 
     @Nullable
     String unhashed;
@@ -233,7 +236,12 @@ public final class NodeGroup {
 
     /** Returns why the configured balancing cannot be computed, such as {@code least_conn, which does not hash}, or null. */
     public @Nullable String unsupported() {
-        return unsupported;
+        return unmodelled != null || otherPolicy == null ? unmodelled : otherPolicy + ", which does not hash";
+    }
+
+    /** Returns the {@linkplain #unsupported reason} only if it is an unknown setting instead of another policy. */
+    public @Nullable String unmodelled() {
+        return unmodelled;
     }
 
     /** Returns why a complete upstream or backend without a balancing directive does not hash, or null. */
@@ -278,6 +286,17 @@ public final class NodeGroup {
                 : "the log may lack requests to " + title() + ", because of '"
                         + Lines.shown(Lines.encoded(unlogged.text())) + "' on line " + unlogged.number()
                         + ". If they do not matter, use a copy of the configuration without that line";
+    }
+
+    /** Returns the name of each server by the names that a log may have for it. nginx always logs a port. */
+    public Map<String, String> loggedNames() {
+        Map<String, String> names = new TreeMap<>();
+        for (ProxyRules.Backend backend : rules.backends) {
+            String server = backend.server().name();
+            names.put(server, server);
+            names.putIfAbsent(product == Algorithm.NGINX ? NginxConfig.normalized(server) : server, server);
+        }
+        return names;
     }
 
     /** Returns whether only other groups of the file have a server. */

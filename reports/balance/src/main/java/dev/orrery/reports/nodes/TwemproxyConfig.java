@@ -124,7 +124,7 @@ final class TwemproxyConfig {
 
     private static boolean isSupported(NodeGroup group, Setting setting, boolean supported) {
         if (!supported) {
-            group.unsupported = "'" + setting.key() + ": " + setting.value().text() + "', which Orrery does not model";
+            group.unmodelled = "'" + setting.key() + ": " + setting.value().text() + "', which Orrery does not model";
         }
         return supported;
     }

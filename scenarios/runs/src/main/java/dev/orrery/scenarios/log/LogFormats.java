@@ -2,6 +2,7 @@ package dev.orrery.scenarios.log;
 
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.Lines;
+import dev.orrery.scenarios.input.NginxTokens;
 import dev.orrery.scenarios.input.Sample;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,8 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** The choice of the syntax that fits the first lines of a log, from the user's format or the known patterns. */
 final class LogFormats {
     private static final Pattern FIELD_LIST = Pattern.compile("\\w+=[^$%\n]+");
-    private static final String STRING = "'(?:[^'\\\\]++|\\\\.)*+'|\"(?:[^\"\\\\]++|\\\\.)*+\"";
-    private static final Pattern TOKEN = Pattern.compile("#.*+|" + STRING + "|[;{}]|(?:\\$\\{\\w+}|[^\\s;{}])++");
     private static final Pattern CONFIGURATION = Pattern.compile("\n|\\b(?:log_format|LogFormat|upstream \\S+) [^$]");
     private static final Pattern APACHE = Pattern.compile("%[<>!\\d,]*+(?:\\{([^}]*+)})?([a-zA-Z])");
 
@@ -120,10 +119,9 @@ final class LogFormats {
 
     /** Returns the patterns of all {@code log_format} and {@code LogFormat} directives. */
     private static List<String> patternsOf(String configuration) {
-        List<String> tokens = TOKEN.matcher(configuration)
-                .results()
+        List<String> tokens = NginxTokens.of(configuration).stream()
                 .map(MatchResult::group)
-                .filter(token -> !token.startsWith("#") && !token.startsWith("escape="))
+                .filter(token -> !token.startsWith("escape="))
                 .toList();
         List<String> patterns = new ArrayList<>();
         for (int at = 0; at + 1 < tokens.size(); at++) {
@@ -141,7 +139,7 @@ final class LogFormats {
     }
 
     private static String unquoted(String token) {
-        return unescaped(token.matches(STRING) ? token.substring(1, token.length() - 1) : token);
+        return unescaped(token.matches(NginxTokens.STRING) ? token.substring(1, token.length() - 1) : token);
     }
 
     private static String unescaped(String string) {
