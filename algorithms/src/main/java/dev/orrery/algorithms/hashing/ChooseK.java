@@ -15,10 +15,11 @@ import java.util.List;
  *
  * <p>Source: Neubeck, <i>consistent-choose-k</i>, GitHub 2025.
  */
-public final class ChooseK implements ReplicatedPlacement {
+public final class ChooseK extends PreferencePlacement {
     private final BucketPlacement placement;
 
     private ChooseK(BucketPlacement placement) {
+        super(placement.members());
         this.placement = placement;
     }
 
@@ -37,16 +38,7 @@ public final class ChooseK implements ReplicatedPlacement {
     }
 
     @Override
-    public List<Member> replicas(long hash, int count) {
-        return replicas(hash, new PreferenceList(members(), count, false));
-    }
-
-    @Override
-    public List<Member> replicasAcrossZones(long hash, int count) {
-        return replicas(hash, new PreferenceList(members(), count, true));
-    }
-
-    private List<Member> replicas(long hash, PreferenceList list) {
+    List<Member> walk(long hash, PreferenceList list) {
         Occupied occupied = (Occupied) placement.buckets();
         Choices choices = new Choices(hash, occupied.total);
         boolean more = true;
@@ -66,11 +58,6 @@ public final class ChooseK implements ReplicatedPlacement {
     @Override
     public ChooseK with(Members next) {
         return new ChooseK(placement.with(next));
-    }
-
-    @Override
-    public Members members() {
-        return placement.members();
     }
 
     /** Buckets, some of which are free. */

@@ -3,12 +3,12 @@ package dev.orrery.algorithms.hashing;
 import java.util.List;
 
 /** A placement on a circle of points: a key is owned by the member of the first point at or after its hash. */
-abstract class CirclePlacement implements ReplicatedPlacement {
-    private final Members members;
+abstract class CirclePlacement extends PreferencePlacement {
+
     private final Circle circle;
 
     CirclePlacement(Members members, Circle circle) {
-        this.members = members;
+        super(members);
         this.circle = circle;
     }
 
@@ -17,22 +17,12 @@ abstract class CirclePlacement implements ReplicatedPlacement {
     }
 
     @Override
-    public final Members members() {
-        return members;
-    }
-
-    @Override
     public final int locate(long hash) {
         return circle.ownerAt(hash);
     }
 
     @Override
-    public final List<Member> replicas(long hash, int count) {
-        return circle.walk(hash, new PreferenceList(members, count, false));
-    }
-
-    @Override
-    public final List<Member> replicasAcrossZones(long hash, int count) {
-        return circle.walk(hash, new PreferenceList(members, count, true));
+    final List<Member> walk(long hash, PreferenceList list) {
+        return circle.walk(hash, list);
     }
 }

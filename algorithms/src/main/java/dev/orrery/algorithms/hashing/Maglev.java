@@ -22,7 +22,7 @@ import java.util.TreeMap;
  *
  * <p>Source: Eisenbud et al., <i>Maglev: A Fast and Reliable Software Network Load Balancer</i>, NSDI 2016, §3.4.
  */
-public final class Maglev implements ReplicatedPlacement {
+public final class Maglev extends PreferencePlacement {
     private static final int SMALL_TABLE = 65537;
     private static final int ENTRIES_PER_MEMBER = 100;
     private static final int LARGEST_DEFAULT_TABLE = 1 << 24;
@@ -31,11 +31,10 @@ public final class Maglev implements ReplicatedPlacement {
     private static final long OFFSET_SEED = 0;
     private static final long SKIP_SEED = 1;
 
-    private final Members members;
     private final int[] entry;
 
     private Maglev(Members members, int[] entry) {
-        this.members = members;
+        super(members);
         this.entry = entry;
     }
 
@@ -151,16 +150,7 @@ public final class Maglev implements ReplicatedPlacement {
 
     /** Returns the owners of the key's entry and the following ones. */
     @Override
-    public List<Member> replicas(long hash, int count) {
-        return walk(hash, new PreferenceList(members, count, false));
-    }
-
-    @Override
-    public List<Member> replicasAcrossZones(long hash, int count) {
-        return walk(hash, new PreferenceList(members, count, true));
-    }
-
-    private List<Member> walk(long hash, PreferenceList list) {
+    List<Member> walk(long hash, PreferenceList list) {
         int place = Buckets.spread(hash, entry.length);
         for (int steps = 0; steps < entry.length && list.add(entry[place]); steps++) {
             place = place + 1 == entry.length ? 0 : place + 1;
@@ -176,10 +166,5 @@ public final class Maglev implements ReplicatedPlacement {
     @Override
     public Maglev with(Members next) {
         return of(next, entry.length);
-    }
-
-    @Override
-    public Members members() {
-        return members;
     }
 }

@@ -11,10 +11,11 @@ import java.util.List;
  *
  * <p>Source: DeCandia et al., <i>Dynamo: Amazon's Highly Available Key-value Store</i>, SOSP 2007, §6.2.
  */
-public final class Partitions implements ReplicatedPlacement {
+public final class Partitions extends PreferencePlacement {
     private final SlotTable table;
 
     private Partitions(SlotTable table) {
+        super(table.members());
         this.table = table;
     }
 
@@ -40,16 +41,7 @@ public final class Partitions implements ReplicatedPlacement {
     }
 
     @Override
-    public List<Member> replicas(long hash, int count) {
-        return walk(hash, new PreferenceList(members(), count, false));
-    }
-
-    @Override
-    public List<Member> replicasAcrossZones(long hash, int count) {
-        return walk(hash, new PreferenceList(members(), count, true));
-    }
-
-    private List<Member> walk(long hash, PreferenceList list) {
+    List<Member> walk(long hash, PreferenceList list) {
         int partition = Buckets.spread(hash, table.size());
         while (list.add(table.owner(partition))) {
             partition = partition + 1 == table.size() ? 0 : partition + 1;
@@ -66,10 +58,5 @@ public final class Partitions implements ReplicatedPlacement {
     @Override
     public Partitions with(Members next) {
         return new Partitions(table.with(next));
-    }
-
-    @Override
-    public Members members() {
-        return table.members();
     }
 }
