@@ -107,7 +107,7 @@ public final class RunWording {
     /** Returns the label and the description for a notice about nodes that had an exclusive role at the same time. */
     public static Map.Entry<String, String> overlap(String notice) {
         return Map.entry(
-                notice.contains("holder") ? "two holders" : "two leaders",
+                notice.contains(RunResult.AT_ONCE + "holder") ? "two holders" : "two leaders",
                 notice.replaceFirst("(both |all )?called themselves \\w+", "overlapped"));
     }
 

@@ -5,10 +5,10 @@ import dev.orrery.algorithms.hashing.TableEntry;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.keys.KeyFields;
-import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.keys.KeyReader;
 import dev.orrery.scenarios.placement.ChosenPlacement;
 import dev.orrery.scenarios.placement.KeyPlacementOutput;
@@ -101,7 +101,7 @@ final class PlaceCommand extends Subcommand {
             }
         } catch (IllegalArgumentException noHash) {
             throw new UsageException(String.valueOf(noHash.getMessage()));
-        } catch (KeyFileException invalid) {
+        } catch (InvalidLineException invalid) {
             throw keyOptions.file().invalid(invalid);
         } catch (IOException failed) {
             throw keyOptions.file().unreadable(failed);
@@ -135,8 +135,7 @@ final class PlaceCommand extends Subcommand {
         }
     }
 
-    private void placeKeys(ChosenPlacement chosen, int replicas, OutputStream out)
-            throws IOException, KeyFileException {
+    private void placeKeys(ChosenPlacement chosen, int replicas, OutputStream out) throws IOException {
         try (InputStream file = readsFile() ? keyOptions.prompted().open() : InputStream.nullInputStream()) {
             KeyReader reader = keyOptions.field() == null
                     ? KeyReader.wholeLines(file, "choose the key with --field, or confirm with --field line")

@@ -13,10 +13,10 @@ import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.balance.TrafficReader;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFields;
-import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.history.ControlCharacters;
@@ -94,7 +94,7 @@ public record BalanceRequest(
         try (InputStream file = keys.open()) {
             long size = path == null ? 0 : Files.size(path);
             return reader.read(watcher.apply(file, size));
-        } catch (KeyFileException invalid) {
+        } catch (InvalidLineException invalid) {
             if (!filter.rejectedAll()) {
                 throw keys.invalid(invalid);
             }

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.placement;
 
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.UnreadableFileException;
-import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,7 +35,7 @@ public record KeyFile(@Nullable String file) {
     }
 
     /** Returns the error for an invalid key file, with the option that resolves an ambiguity. */
-    public UnreadableFileException invalid(KeyFileException cause) {
+    public UnreadableFileException invalid(InvalidLineException cause) {
         String fix = cause.needsField()
                 ? "\n  Choose the key with --field NAME or --field NUMBER, or use whole lines with --field line."
                 : "";

@@ -5,7 +5,6 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
-import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -37,11 +36,11 @@ public record KeyPlacementOutput(
     @FunctionalInterface
     public interface Keys {
         /** Returns the next key, or null after the last one. */
-        byte @Nullable [] next() throws IOException, KeyFileException;
+        byte @Nullable [] next() throws IOException;
     }
 
     /** Prints each key with its nodes, and returns a summary of their shares. */
-    public String printNodes(Keys keys) throws IOException, KeyFileException {
+    public String printNodes(Keys keys) throws IOException {
         KeyTally tally = new KeyTally(placement.members());
         if (placement instanceof BoundedLoads) {
             // The node of a key depends on the number of keys, so they are placed together.
@@ -63,7 +62,7 @@ public record KeyPlacementOutput(
     }
 
     /** Prints the keys that another placement moves, with the old and the new node, and returns a summary. */
-    public String printMoves(Keys keys, Placement next) throws IOException, KeyFileException {
+    public String printMoves(Keys keys, Placement next) throws IOException {
         List<byte[]> all = readAll(keys);
         int[] before = owners(placement, all);
         int[] after = owners(next, all);
@@ -139,7 +138,7 @@ public record KeyPlacementOutput(
         return escaped.equals(character) ? bytes : escaped;
     }
 
-    private static List<byte[]> readAll(Keys keys) throws IOException, KeyFileException {
+    private static List<byte[]> readAll(Keys keys) throws IOException {
         List<byte[]> all = new ArrayList<>();
         for (byte[] key = keys.next(); key != null; key = keys.next()) {
             all.add(key);

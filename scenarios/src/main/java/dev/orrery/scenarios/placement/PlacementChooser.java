@@ -252,9 +252,7 @@ public final class PlacementChooser {
                 "ketama or kafka");
         require(order == null || algorithm.ordersByName(), "--order", Algorithm.orderedByName("or"));
         require(hashTag == null || algorithm == Algorithm.TWEMPROXY, "--hash-tag", "twemproxy");
-        if (size != null && algorithm.size().isEmpty()) {
-            throw new IllegalArgumentException(algorithm + " does not accept a size");
-        }
+
         if (hash != null
                 && List.of(Algorithm.REDIS, Algorithm.NGINX, Algorithm.ENVOY).contains(algorithm)) {
             throw new IllegalArgumentException(

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.keys.KeyFields;
-import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.keys.KeyReader;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.placement.NodeList;
@@ -81,7 +80,7 @@ enum InputReader {
         };
     }
 
-    private String keys(Path file) throws IOException, KeyFileException {
+    private String keys(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             KeyReader reader =
                     this == WHOLE_LINES ? KeyReader.wholeLines(in, "") : KeyReader.open(in, KeyFields.of(null));

@@ -9,7 +9,6 @@ import dev.orrery.scenarios.input.Sample;
 import dev.orrery.scenarios.input.TextStream;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.keys.KeyFields;
-import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.keys.KeyReader;
 import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogField;
@@ -76,15 +75,8 @@ public final class TrafficReader {
     }
 
     /** Counts the keys of a file. */
-    public Traffic read(InputStream file) throws IOException, KeyFileException {
-        try {
-            return read(TextStream.open(file));
-        } catch (InvalidLineException invalid) {
-            throw new KeyFileException(invalid);
-        }
-    }
-
-    private Traffic read(TextStream input) throws IOException, KeyFileException {
+    public Traffic read(InputStream file) throws IOException {
+        TextStream input = TextStream.open(file);
         LogOptions options = format.format() == null && group.source().matches("(?s).*\\blog_format\\s.*")
                 ? format.withFormat(group.source())
                 : format;
@@ -125,7 +117,7 @@ public final class TrafficReader {
                 || !LogDetector.isRequestLog(input, format);
     }
 
-    private KeyReader ofList(TextStream input) throws IOException, KeyFileException {
+    private KeyReader ofList(TextStream input) throws IOException {
         KeyReader keys = KeyReader.open(input, fields);
         return evaluation(input)
                 .map(function -> keys.mapped(String.valueOf(fields.hashedByBalancer()), function))

@@ -23,13 +23,14 @@ public final class KeyExpression {
     private static final Pattern FETCH =
             Pattern.compile("(hdr|hash urlp|hash url_param|hash req\\.cook)\\(([^,)]+)\\)");
     private static final String URL = "url";
-    private static final Map<String, String> FIELDS = Map.of(
-            "request_uri", URL,
-            "remote_addr", "client",
-            "remote_user", "user",
-            "request_method", "method",
-            "http_referer", "referer",
-            "http_user_agent", "user-agent");
+    /** The field of a log for each nginx variable that has another name there. */
+    static final Map<String, String> FIELDS = Map.of(
+            "$request_uri", URL,
+            "$remote_addr", "client",
+            "$remote_user", "user",
+            "$request_method", "method",
+            "$http_referer", "referer",
+            "$http_user_agent", "user-agent");
 
     /** A part of the key, which is computed from one field. Constant text has no field. */
     private record Part(String field, UnaryOperator<String> value) {}
@@ -83,7 +84,7 @@ public final class KeyExpression {
             case "uri", "document_uri" -> new Part(URL, url -> converted(url, Uris::normalizedPath));
             case "args", "query_string" -> new Part(URL, KeyExpression::query);
             case "is_args" -> new Part(URL, url -> query(url).isEmpty() ? "" : "?");
-            default -> new Part(FIELDS.getOrDefault(name, name), UnaryOperator.identity());
+            default -> new Part(FIELDS.getOrDefault("$" + name, name), UnaryOperator.identity());
         };
     }
 

@@ -19,13 +19,6 @@ final class NginxConfig {
     private static final Pattern FORMAT =
             Pattern.compile("upstream\\s+\\S+\\s*\\{.*|(http|stream|server|events)\\s*\\{.*|server\\s+\\S.*;");
 
-    private static final Map<String, String> FIELDS = Map.of(
-            "$host$request_uri", "host-url",
-            "$remote_addr", "client",
-            "$http_referer", "referer",
-            "$http_user_agent", "user-agent",
-            "$remote_user", "user");
-
     /** Directives that do not affect which server is chosen. */
     private static final Pattern HARMLESS = Pattern.compile("keepalive.*|zone|resolver.*|queue|ntlm|check.*|set");
 
@@ -146,7 +139,8 @@ final class NginxConfig {
                     case "$binary_remote_addr" -> HashKey.BINARY_ADDRESS;
                     case "$request_uri" -> new HashKey("url", Uris::withoutOrigin, false);
                     case "$uri", "$document_uri" -> new HashKey("url", Uris::normalizedPath, false);
-                    default -> HashKey.of(FIELDS.getOrDefault(variable, expression));
+                    case "$host$request_uri" -> HashKey.of("host-url");
+                    default -> HashKey.of(KeyExpression.FIELDS.getOrDefault(variable, expression));
                 });
     }
 

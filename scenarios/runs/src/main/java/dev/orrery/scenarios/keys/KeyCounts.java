@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.keys;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.input.InvalidLineException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +47,9 @@ public final class KeyCounts {
      * Reads a file.
      *
      * @param field see {@link KeyFields#key()}
-     * @throws KeyFileException if the file is invalid or ambiguous, or has no keys or too many
+     * @throws InvalidLineException if the file is invalid or ambiguous, or has no keys or too many
      */
-    public static KeyCounts read(Path file, @Nullable String field) throws IOException, KeyFileException {
+    public static KeyCounts read(Path file, @Nullable String field) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return read(KeyReader.open(in, KeyFields.of(field)));
         }
@@ -57,13 +58,13 @@ public final class KeyCounts {
     /**
      * Reads all remaining keys of a reader.
      *
-     * @throws KeyFileException if a line is invalid, or there are no keys or too many
+     * @throws InvalidLineException if a line is invalid, or there are no keys or too many
      */
-    public static KeyCounts read(KeyReader reader) throws IOException, KeyFileException {
+    public static KeyCounts read(KeyReader reader) throws IOException {
         return read(reader, MAX_KEYS);
     }
 
-    static KeyCounts read(KeyReader reader, int maxKeys) throws IOException, KeyFileException {
+    static KeyCounts read(KeyReader reader, int maxKeys) throws IOException {
         KeyCounts counts = new KeyCounts(reader);
         FingerprintIndex index = new FingerprintIndex();
         List<Request> batch = new ArrayList<>();
@@ -79,7 +80,7 @@ public final class KeyCounts {
             index.numbersOf(fingerprints, batch.size(), numbers);
             for (int i = 0; i < batch.size(); i++) {
                 if (numbers[i] == maxKeys) {
-                    throw new KeyFileException(
+                    throw new InvalidLineException(
                             batch.get(i).line(),
                             "the file has more than " + Format.count(maxKeys)
                                     + " distinct keys, which is the limit; use only part of it, such as the lines"
@@ -89,13 +90,13 @@ public final class KeyCounts {
             }
         } while (batch.size() == BATCH);
         if (counts.totalRequests == 0) {
-            throw new KeyFileException(
+            throw new InvalidLineException(
                     1, String.join("; ", "the file has no requests for any key", counts.description()));
         }
         return counts;
     }
 
-    private void add(int number, Request request) throws IOException, KeyFileException {
+    private void add(int number, Request request) throws IOException {
         if (number == keys.size()) {
             keys.add(request.key());
             if (number == requests.length) {
@@ -110,7 +111,7 @@ public final class KeyCounts {
             totalBytes += request.bytes();
         }
         if (Math.max(totalRequests, totalBytes) > Long.MAX_VALUE / 1000) {
-            throw new KeyFileException(
+            throw new InvalidLineException(
                     request.line(), "the requests or bytes add up to more than 9 × 10^15; check their columns");
         }
     }
@@ -132,7 +133,7 @@ public final class KeyCounts {
                 groups.add(
                         numbers.numberOf(FingerprintIndex.fingerprint(group)),
                         new Request(group, requests[index], bytes(index), 0));
-            } catch (IOException | KeyFileException failed) {
+            } catch (IOException failed) {
                 throw new IllegalStateException("cannot group the keys", failed);
             }
         });

@@ -23,7 +23,7 @@ interface KeyFormat {
      * @return null if the line has no key
      */
     @Nullable
-    Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException, KeyFileException;
+    Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException;
 
     /** Returns the format and the chosen fields in words, such as {@code access log, key: url}. */
     String description();

@@ -69,30 +69,27 @@ public final class KeyReader {
     /**
      * Detects the format of a file, and prepares to read its keys.
      *
-     * @throws KeyFileException if the file is not text, lacks a field, or can be read in more than one way
+     * @throws InvalidLineException if the file is not text, lacks a field, or can be read in more than one way
      */
-    public static KeyReader open(InputStream file, KeyFields fields) throws IOException, KeyFileException {
+    public static KeyReader open(InputStream file, KeyFields fields) throws IOException {
         return open(decode(file), fields);
     }
 
     /** Prepares to read the keys of a file that is already decoded. */
-    public static KeyReader open(TextStream input, KeyFields fields) throws IOException, KeyFileException {
+    public static KeyReader open(TextStream input, KeyFields fields) throws IOException {
         String notText = input.whyNotText();
         if (notText != null && !KeyFields.LINE.equals(fields.key())) {
-            throw new KeyFileException(1, notText);
+            throw new InvalidLineException(1, notText);
         }
         Sample sample = Sample.of(input.head());
         boolean byPosition = fields.key() != null && fields.key().matches("\\d+|" + KeyFields.LINE);
-        try {
-            if (!byPosition
-                    && (isJson(sample)
-                            ? LogDetector.isRequestLog(input, LogOptions.DETECT)
-                            : LogDetector.isAccessLog(sample))) {
-                return new KeyReader(input, LogKeys.of(RequestReader.open(input, LogOptions.DETECT), fields));
-            }
-        } catch (InvalidLineException invalid) {
-            throw new KeyFileException(invalid);
+        if (!byPosition
+                && (isJson(sample)
+                        ? LogDetector.isRequestLog(input, LogOptions.DETECT)
+                        : LogDetector.isAccessLog(sample))) {
+            return new KeyReader(input, LogKeys.of(RequestReader.open(input, LogOptions.DETECT), fields));
         }
+
         return new KeyReader(input, format(sample, fields), true, MAX_LINE_BYTES);
     }
 
@@ -112,7 +109,7 @@ public final class KeyReader {
      *
      * @param fix the advice at the end of that warning
      */
-    public static KeyReader wholeLines(InputStream file, String fix) throws IOException, KeyFileException {
+    public static KeyReader wholeLines(InputStream file, String fix) throws IOException {
         TextStream input = decode(file);
         String head = input.head();
         String notText = input.whyNotText();
@@ -129,11 +126,11 @@ public final class KeyReader {
         return reader;
     }
 
-    private static TextStream decode(InputStream file) throws IOException, KeyFileException {
+    private static TextStream decode(InputStream file) throws IOException {
         try {
             return TextStream.open(file);
         } catch (CorruptInputException broken) {
-            throw new KeyFileException(1, String.valueOf(broken.getMessage()));
+            throw new InvalidLineException(1, String.valueOf(broken.getMessage()));
         }
     }
 
@@ -157,7 +154,7 @@ public final class KeyReader {
                 .anyMatch(line -> JSON.matcher(line).lookingAt());
     }
 
-    private static KeyFormat format(Sample sample, KeyFields fields) throws IOException, KeyFileException {
+    private static KeyFormat format(Sample sample, KeyFields fields) throws IOException {
         boolean hasColumns = fields.key() != null || fields.namesNumberColumns();
         if (KeyFields.LINE.equals(fields.key())
                 || sample.content().isEmpty()
@@ -166,14 +163,14 @@ public final class KeyReader {
             return new PlainList(false);
         }
         if (isJson(sample)) {
-            throw new KeyFileException(
+            throw new InvalidLineException(
                     1,
                     "this looks like JSON, but not like a request log; extract one key per line, for example with jq -r .url");
         }
 
         Delimiter delimiter = Delimiter.detect(sample);
         if (delimiter != null && !hasColumns && sample.content().size() == 1) {
-            throw KeyFileException.needingField(1, "this looks like a list on one line; write one key per line");
+            throw InvalidLineException.needingField(1, "this looks like a list on one line; write one key per line");
         }
         return new KeyTable(sample, delimiter == null ? Delimiter.COMMA : delimiter, fields);
     }
@@ -186,19 +183,15 @@ public final class KeyReader {
     }
 
     /** Advances to the next key, and returns whether there is one. */
-    public boolean next() throws IOException, KeyFileException {
-        try {
-            for (Entry next = source.next(anomalies); next != null; next = source.next(anomalies)) {
-                entry = new Entry(mapping.apply(next.key()), next.requests(), next.bytes());
-                if (skipped == null || !entry.key().isEmpty()) {
-                    return true;
-                }
-                anomalies.add(skipped, line());
+    public boolean next() throws IOException {
+        for (Entry next = source.next(anomalies); next != null; next = source.next(anomalies)) {
+            entry = new Entry(mapping.apply(next.key()), next.requests(), next.bytes());
+            if (skipped == null || !entry.key().isEmpty()) {
+                return true;
             }
-            return false;
-        } catch (InvalidLineException invalid) {
-            throw new KeyFileException(invalid);
+            anomalies.add(skipped, line());
         }
+        return false;
     }
 
     /** Returns the current key. */

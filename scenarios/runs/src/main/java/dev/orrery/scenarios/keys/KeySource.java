@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The origin of a {@link KeyReader}'s entries. */
 interface KeySource {
     /** Returns the next entry, or null after the last entry. */
-    KeyFormat.@Nullable Entry next(Anomalies anomalies) throws IOException, KeyFileException;
+    KeyFormat.@Nullable Entry next(Anomalies anomalies) throws IOException;
 
     /** Returns the number of the current line, from 1. */
     long line();

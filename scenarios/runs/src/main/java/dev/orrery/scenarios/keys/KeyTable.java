@@ -3,6 +3,7 @@ package dev.orrery.scenarios.keys;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.input.Anomalies;
 import dev.orrery.scenarios.input.Delimiter;
+import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.Lines;
 import dev.orrery.scenarios.input.Sample;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class KeyTable implements KeyFormat {
 
     private long requestsSoFar;
 
-    KeyTable(Sample sample, Delimiter delimiter, KeyFields fields) throws KeyFileException {
+    KeyTable(Sample sample, Delimiter delimiter, KeyFields fields) throws InvalidLineException {
         this.delimiter = delimiter;
         List<List<String>> rows = sample.lines().stream()
                 .map(line -> line.startsWith(Sample.FIELDS) ? columnsOfLog(line) : delimiter.split(line))
@@ -72,7 +73,7 @@ final class KeyTable implements KeyFormat {
                         .allMatch(line -> UNIQ_COUNT.matcher(line).matches());
         key = counted && fields.key() == null ? 1 : column(fields.key(), header >= 0 ? KEY_NAMES : List.of());
         if (key == MISSING) {
-            throw KeyFileException.needingField(firstLine, "this looks like a table" + columns());
+            throw InvalidLineException.needingField(firstLine, "this looks like a table" + columns());
         }
         requests = counted && fields.requests() == null && key == 1 ? 0 : column(fields.requests(), REQUEST_NAMES);
         bytes = column(fields.bytes(), BYTE_NAMES);
@@ -131,7 +132,7 @@ final class KeyTable implements KeyFormat {
         return COLUMN_NUMBER.matcher(field).matches();
     }
 
-    private int column(@Nullable String field, List<String> defaults) throws KeyFileException {
+    private int column(@Nullable String field, List<String> defaults) throws InvalidLineException {
         if (field == null) {
             return hasHeader ? find(firstRow, defaults) : MISSING;
         }
@@ -139,7 +140,7 @@ final class KeyTable implements KeyFormat {
                 ? Integer.parseInt(field) - 1
                 : find(firstRow, List.of(normalized(Lines.encoded(field))));
         if ((column == MISSING && !field.equals(KeyFields.NONE)) || column >= width) {
-            throw new KeyFileException(firstLine, "there is no column '" + field + "' in this table" + columns());
+            throw new InvalidLineException(firstLine, "there is no column '" + field + "' in this table" + columns());
         }
         return column;
     }
@@ -165,7 +166,7 @@ final class KeyTable implements KeyFormat {
     }
 
     @Override
-    public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException, KeyFileException {
+    public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException {
         long number = rest.number();
         if (number == firstLine && possibleRequests != MISSING) {
             anomalies.add("each row was counted as one request; if " + name(possibleRequests)
@@ -173,7 +174,7 @@ final class KeyTable implements KeyFormat {
         }
         if (isLog && line.startsWith("#")) {
             if (line.startsWith(Sample.FIELDS) && !columnsOfLog(line).equals(firstRow)) {
-                throw new KeyFileException(number, COLUMNS_CHANGE);
+                throw new InvalidLineException(number, COLUMNS_CHANGE);
             }
             return null;
         }
@@ -187,10 +188,10 @@ final class KeyTable implements KeyFormat {
             return null;
         }
         if (hasHeader && width > 1 && cells.containsAll(firstRow) && firstRow.containsAll(cells)) {
-            throw new KeyFileException(number, COLUMNS_CHANGE);
+            throw new InvalidLineException(number, COLUMNS_CHANGE);
         }
         if (cells.size() != width && delimiter != Delimiter.SPACES && !isPadded(cells)) {
-            throw new KeyFileException(
+            throw new InvalidLineException(
                     number,
                     "this row has " + Format.count(cells.size(), "cell") + ", but the table has "
                             + Format.count(width, "column")
@@ -220,7 +221,7 @@ final class KeyTable implements KeyFormat {
                 .allMatch(cell -> cell.trim().isEmpty());
     }
 
-    private long number(List<String> cells, int column, long line) throws KeyFileException {
+    private long number(List<String> cells, int column, long line) throws InvalidLineException {
         String cell = column < cells.size() ? cells.get(column) : "";
         if (column == bytes && (cell.isEmpty() || cell.equals("-"))) {
             return 0;
@@ -232,7 +233,7 @@ final class KeyTable implements KeyFormat {
             value = digit < 0 || digit > 9 || value > MAX_NUMBER ? -1 : 10 * value + digit;
         }
         if (value < 0) {
-            throw new KeyFileException(
+            throw new InvalidLineException(
                     line,
                     "'" + Lines.shown(cell) + "' in " + name(column) + " is not a number of "
                             + (column == bytes ? "bytes" : "requests")

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The keys in the lines of a list or a table. */
 record LineKeys(Lines lines, KeyFormat format, boolean startsAsText) implements KeySource {
     @Override
-    public KeyFormat.@Nullable Entry next(Anomalies anomalies) throws IOException, KeyFileException {
+    public KeyFormat.@Nullable Entry next(Anomalies anomalies) throws IOException {
         for (String line = lines.next(); line != null; line = lines.next()) {
             KeyFormat.Entry parsed = format.parse(withoutTracesOfJoining(line, anomalies), lines, anomalies);
             if (parsed != null) {

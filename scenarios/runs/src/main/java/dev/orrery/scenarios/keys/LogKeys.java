@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.keys;
 
 import dev.orrery.scenarios.input.Anomalies;
+import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.log.LogField;
 import dev.orrery.scenarios.log.LoggedRequest;
 import dev.orrery.scenarios.log.RequestReader;
@@ -23,14 +24,14 @@ final class LogKeys implements KeySource {
     }
 
     /** Takes the keys from one field. */
-    static LogKeys of(RequestReader log, KeyFields fields) throws KeyFileException {
+    static LogKeys of(RequestReader log, KeyFields fields) throws InvalidLineException {
         if (fields.namesNumberColumns()) {
-            throw new KeyFileException(1, "this is an access log, so it has no columns for requests or bytes");
+            throw new InvalidLineException(1, "this is an access log, so it has no columns for requests or bytes");
         }
         String given = fields.key() != null ? fields.key() : fields.hashedByBalancer();
         String name = given != null ? given.toLowerCase(Locale.ROOT) : log.field("key") != null ? "key" : "url";
         if (log.field(name) == null) {
-            throw KeyFileException.needingField(
+            throw InvalidLineException.needingField(
                     1,
                     (fields.key() == null && given != null ? "the balancer hashes " + given + ", but " : "")
                             + "this access log has no field '" + name + "'; its fields are "

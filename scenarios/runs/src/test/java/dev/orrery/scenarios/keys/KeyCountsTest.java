@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.orrery.scenarios.input.InvalidLineException;
 import java.io.ByteArrayInputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,13 +46,13 @@ final class KeyCountsTest {
         assertEquals(2, KeyCounts.read(open("a\nb\na\n"), 2).size());
         assertEquals(
                 4,
-                assertThrows(KeyFileException.class, () -> KeyCounts.read(open("a\nb\na\nc\n"), 2))
+                assertThrows(InvalidLineException.class, () -> KeyCounts.read(open("a\nb\na\nc\n"), 2))
                         .line());
     }
 
     @Test
     void emptyFileIsRejected() {
-        assertThrows(KeyFileException.class, () -> KeyCounts.read(open("\n")));
+        assertThrows(InvalidLineException.class, () -> KeyCounts.read(open("\n")));
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.input.InvalidLineException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -55,12 +56,12 @@ final class KeyReaderTest {
 
     @Test
     void joinedTableWithAnotherColumnOrderIsRejected() {
-        assertThrows(KeyFileException.class, () -> keys(open("key,user\na,u\nb,v\nuser,key\nu,a\n", null)));
+        assertThrows(InvalidLineException.class, () -> keys(open("key,user\na,u\nb,v\nuser,key\nu,a\n", null)));
     }
 
     @Test
     void utf16AppendedToUtf8IsRejected() {
-        assertThrows(KeyFileException.class, () -> open("a\nb\na\0\r\0\n\0b\0\r\0\n\0", null));
+        assertThrows(InvalidLineException.class, () -> open("a\nb\na\0\r\0\n\0b\0\r\0\n\0", null));
     }
 
     @Test
@@ -174,7 +175,7 @@ final class KeyReaderTest {
         assertEquals(
                 List.of("192.0.2.1"), keys(KeyReader.open(stream(LOG), new KeyFields(null, null, null, "client"))));
         assertThrows(
-                KeyFileException.class,
+                InvalidLineException.class,
                 () -> KeyReader.open(stream(LOG), new KeyFields(null, null, null, "$cookie_id")));
     }
 
@@ -203,7 +204,8 @@ final class KeyReaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"time,user\n1,a\n2,b\n", "1\ta\n2\tb\n", "12 a\n3 b\n", "a,b,c,d\n", "\"a\"\n\"b\"\n"})
     void ambiguousFileNeedsAFieldOrGetsAWarning(String file) throws Exception {
-        assertTrue(assertThrows(KeyFileException.class, () -> open(file, null)).needsField());
+        assertTrue(
+                assertThrows(InvalidLineException.class, () -> open(file, null)).needsField());
         assertEquals(file.lines().toList(), keys(open(file, KeyFields.LINE)));
         assertTrue(KeyReader.wholeLines(stream(file), "").warnings().get(0).startsWith("this looks like "));
     }
@@ -238,7 +240,7 @@ final class KeyReaderTest {
     void truncatedGzipIsRejected() throws IOException {
         byte[] whole = gzip(LIST);
         InputStream cut = new ByteArrayInputStream(Arrays.copyOf(whole, whole.length - 12));
-        assertThrows(KeyFileException.class, () -> keys(KeyReader.open(cut, KeyFields.of(null))));
+        assertThrows(InvalidLineException.class, () -> keys(KeyReader.open(cut, KeyFields.of(null))));
     }
 
     @Test
@@ -249,7 +251,7 @@ final class KeyReaderTest {
     }
 
     private static void assertRejected(String cause, String file, @Nullable String field) {
-        String message = String.valueOf(assertThrows(KeyFileException.class, () -> keys(open(file, field)))
+        String message = String.valueOf(assertThrows(InvalidLineException.class, () -> keys(open(file, field)))
                 .getMessage());
         assertTrue(message.contains(cause), message);
     }

@@ -6,7 +6,6 @@ import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.keys.KeyCounts;
-import dev.orrery.scenarios.keys.KeyFileException;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.SourceText;
@@ -59,7 +58,7 @@ final class InputFiles implements FileForm.Source {
     KeySample keys(String file, @Nullable String field) throws IOException, MeasurementException {
         try {
             return KeySample.of(KeyCounts.read(path(file), field));
-        } catch (KeyFileException invalid) {
+        } catch (InvalidLineException invalid) {
             throw new MeasurementException(
                     invalid.line(),
                     invalid.getMessage()
