@@ -10,12 +10,10 @@ import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.document.ReleasedNames;
-import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.Breach;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -130,16 +128,8 @@ public final class IndexPage {
         record Row(Path folder, RunResult run, String check, String words) {}
         List<Row> rows = new ArrayList<>();
         for (Entry entry : failed.subList(0, Math.min(MAX_FAILURES, failed.size()))) {
-            for (CheckVerdict check : entry.result().checks()) {
-                if (check.verdict() == Verdict.FAIL) {
-                    rows.add(new Row(entry.folder(), entry.result(), check.name(), check.brief()));
-                }
-            }
-            for (Threshold threshold : entry.result().thresholds()) {
-                if (threshold.verdict() == Verdict.FAIL) {
-                    String words = Durations.brief(threshold.value(), threshold.limit()) + ", not " + threshold.limit();
-                    rows.add(new Row(entry.folder(), entry.result(), threshold.name(), words));
-                }
+            for (Breach breach : Breach.in(entry.result())) {
+                rows.add(new Row(entry.folder(), entry.result(), breach.name(), breach.detail()));
             }
         }
         new HtmlTable<>(rows)

@@ -3,20 +3,23 @@ package dev.orrery.reports.latency;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.language.keys.ThresholdsForm;
+import dev.orrery.scenarios.language.keys.ThresholdParser;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Limits on the metrics of a log, with the names that they have in scenarios. */
 public final class LogThresholds {
-    private static final Pattern LIMIT = Pattern.compile("\\s*(?:(.+):)?([^:<>]+?):?\\s*([<>][^<>]*)");
+    /** The metrics that need nothing but requests. */
+    private static final List<Measure> METRICS = Measure.LIMITED.stream()
+            .filter(measure -> measure.isLatency() || measure.isShare() || measure == Measure.THROUGHPUT)
+            .toList();
 
     /** A limit is not shown as met if more than one in this many requests could not be measured. */
     private static final int REQUESTS_PER_GAP = 1000;
@@ -31,30 +34,12 @@ public final class LogThresholds {
      * @throws IllegalArgumentException if it is invalid
      */
     public static Threshold parse(String text) {
-        Matcher limit = LIMIT.matcher(text);
-        String word = limit.matches() ? limit.group(2).strip().replaceFirst("^(p\\d\\d)\\.", "$1") : "";
-        String name = word.matches("p\\d+|max|mean") ? "op-latency." + word : word;
-        // By the rule for p999, p100 would be the 10th percentile.
-        Measure measure = Measure.named(name)
-                .filter(named -> !name.endsWith(".p100")
-                        && (named.isLatency() || named.isShare() || named == Measure.THROUGHPUT))
-                .orElseThrow(
-                        () -> new IllegalArgumentException(
-                                "'" + text
-                                        + "' is not a threshold: write a metric and a limit in quotes, such as 'p99<500ms' or"
-                                        + " 'failed<1%'. The metrics are percentiles, mean, max, failed, unknown, answered and throughput"));
-        Threshold parsed = ThresholdsForm.parse(name, measure, limit.group(3));
-        String endpoint = limit.group(1);
-        return endpoint == null
-                ? parsed
-                : new Threshold(
-                        endpoint + ":" + parsed.name(),
-                        measure,
-                        endpoint,
-                        parsed.comparison(),
-                        parsed.limit(),
-                        parsed.limitText(),
-                        parsed.part());
+        return ThresholdParser.option(text, name -> Measure.named(name).filter(METRICS::contains))
+                .orElseThrow(() -> new IllegalArgumentException("'" + text
+                        + "' is not a threshold: write a metric and a limit in quotes, such as 'p99<500ms' or"
+                        + " 'failed<1%'. The metrics are "
+                        + METRICS.stream().map(Measure::word).collect(Collectors.joining(", "))
+                        + " and other percentiles"));
     }
 
     static RunResult.Threshold check(Threshold threshold, LogAnalysis log) {
@@ -142,14 +127,14 @@ public final class LogThresholds {
 
     /** Returns how many requests may be missing: at most a tenth of those that the limit allows to be slow or to fail. */
     private static long tolerated(Threshold threshold, long due) {
-        BigDecimal allowed = switch (threshold.measure()) {
-            case MAX -> BigDecimal.ZERO;
-            case PERCENTILE -> BigDecimal.ONE.subtract(threshold.quantile());
-            case FAILED, UNKNOWN -> threshold.limit().movePointLeft(2);
-            case ANSWERED ->
-                BigDecimal.ONE.subtract(threshold.convert(threshold.limit()).movePointLeft(2));
-            default -> BigDecimal.ONE;
-        };
+        Measure measure = threshold.measure();
+        BigDecimal allowed = BigDecimal.ONE;
+        if (measure.isShare()) {
+            BigDecimal limit = threshold.convert(threshold.limit()).movePointLeft(2);
+            allowed = measure.judge(1) > 0 ? allowed.subtract(limit) : limit;
+        } else if (measure.isLatency() && measure != Measure.MEAN) {
+            allowed = allowed.subtract(threshold.quantile());
+        }
         return Math.min(
                 due / REQUESTS_PER_GAP,
                 allowed.multiply(BigDecimal.valueOf(due)).longValue() / 10);

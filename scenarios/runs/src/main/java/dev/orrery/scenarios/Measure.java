@@ -1,5 +1,6 @@
 package dev.orrery.scenarios;
 
+import static dev.orrery.scenarios.Metric.LATENCY;
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
 import dev.orrery.sim.exhibit.JobRuns;
@@ -7,6 +8,7 @@ import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LoadBalance.Load;
 import dev.orrery.sim.exhibit.LockUsage;
+import dev.orrery.sim.history.History;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.math.BigDecimal;
@@ -20,7 +22,7 @@ import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 
 /**
- * The metrics of a run that you can use in thresholds and comparisons.
+ * The catalogue of the metrics that you can use in thresholds and comparisons.
  *
  * <p>The metrics of requests cover every request that was due, including requests that were never sent. Latency starts when a request is
  * due, and a request without success counts with the time that it waited.
@@ -30,125 +32,170 @@ public enum Measure {
     /** A latency percentile, written as p and at least two digits. Digits after the second are decimals, so p999 is 99.9%. */
     PERCENTILE(
             "p99",
+            Source.LATENCIES,
             Unit.NANOSECONDS,
             -1,
             "A latency percentile of all requests, from the time at which they were due. A request without"
                     + " success counts with the time that it waited. You can"
-                    + " use any percentile: p50 is the median, and p999 is 99.9%. For one operation type, start with its name, as in"
+                    + " use any percentile: p50 is the median, p999 is 99.9%, and p100 is the maximum. For one operation type, start with its name, as in"
                     + " read-latency.p99. For broadcast and g-set, stable-latency.p99 is the time from the"
                     + " acknowledgement of an element to the last read that lacks it."),
     MAX(
             "max",
+            Source.LATENCIES,
             Unit.NANOSECONDS,
             -1,
             "The maximum latency of all operations, or of one operation type, as in" + " read-latency.max."),
     MEAN(
             "mean",
+            Source.LATENCIES,
             Unit.NANOSECONDS,
             -1,
             "The mean latency of all operations, or of one operation type, as in" + " read-latency.mean."),
     UNAVAILABLE(
             "unavailable",
+            Source.OUTAGES,
             Unit.NANOSECONDS,
             -1,
             "The longest outage, which is a period in which clients sent requests and no operation succeeded."),
     WRITES_LOST(
             "writes-lost",
+            Source.LOST_WRITES,
             Unit.COUNT,
             -1,
             "The number of acknowledged writes that the cluster no longer has at the end of the run. primary-copy"
                     + " reports it."),
     REPLICA_LAG(
             "replica-lag",
+            Source.COMMITS,
             Unit.NANOSECONDS,
             -1,
             "The longest time for which a running server lacked a committed command. Raft and Multi-Paxos report it."),
     SEVERAL_LEADERS(
             "several-leaders",
+            Source.LEADERS,
             Unit.NANOSECONDS,
             -1,
             "The longest time for which several servers in a group acted as leader, because one of them did not know"
                     + " that it had been replaced."),
     SEVERAL_HOLDERS(
             "several-holders",
+            Source.HOLDERS,
             Unit.NANOSECONDS,
             -1,
             "The longest time for which several clients believed that they held the same lock, because one of them"
                     + " did not or could not check its lease."),
     TAKEOVER(
             "takeover",
+            Source.ELECTION,
             Unit.NANOSECONDS,
             -1,
             "For the leader-election workload: the longest time from the failure of a leader until the next leader"
                     + " has the lock."),
     NEEDLESS_LOSSES(
             "needless-losses",
+            Source.ELECTION,
             Unit.COUNT,
             -1,
             "For the leader-election workload: the number of times that a leader lost its lease although it was"
                     + " running and could reach the protected resource and the lock's servers."),
     DUPLICATE_RUNS(
             "duplicate-runs",
+            Source.JOB,
             Unit.COUNT,
             -1,
             "For the scheduled-job workload: the number of extra job runs after the first run in each period."),
     MISSED_PERIODS(
             "missed-periods",
+            Source.JOB,
             Unit.COUNT,
             -1,
             "For the scheduled-job workload: the number of periods without a completed run."),
     THROUGHPUT(
             "throughput",
+            Source.RESPONSES,
             Unit.PER_SECOND,
             1,
             "Successful responses per second after the warm-up, including late responses, up to the rate at which requests were due. A critical section counts once."),
     FAILED(
             "failed",
+            Source.OUTCOMES,
             Unit.PERCENT,
             -1,
             "The percentage of due requests that failed without effect, were never sent, or succeeded after their deadline."),
-    UNKNOWN("unknown", Unit.PERCENT, -1, "The percentage of due requests whose effect is unknown."),
+    UNKNOWN("unknown", Source.OUTCOMES, Unit.PERCENT, -1, "The percentage of due requests whose effect is unknown."),
     ANSWERED(
             "answered",
+            Source.OUTCOMES,
             Unit.PERCENT,
             1,
             "The percentage of due requests that succeeded within workload.timeout of the time at which they were due."),
     MESSAGES(
             "messages/op",
+            Source.TRAFFIC,
             Unit.COUNT,
             0,
             "The number of messages between servers per completed operation. This cost is not visible to clients."),
     MAELSTROM_MESSAGES(
             "msgs-per-op",
+            Source.TRAFFIC,
             Unit.COUNT,
             0,
             "Maelstrom's count for servers: all messages that involve no client, including those to and from services, per invoked operation."),
     OWNERSHIP_BALANCE(
             "balance.ownership",
+            Source.RING,
             Unit.RATIO,
             -1,
             "For a system with a hash ring: the largest fraction of the hash space that a server owns at the end,"
                     + " divided by its fair share by weight (max/mean). 1x is perfectly balanced."),
     KEY_BALANCE(
             "balance.keys",
+            Source.RING,
             Unit.RATIO,
             -1,
             "For a system with a hash ring: the largest number of stored keys or blocks that a server owns at the end, divided by its"
                     + " fair share by weight (max/mean)."),
     REQUEST_BALANCE(
             "balance.requests",
+            Source.RING,
             Unit.RATIO,
             -1,
             "For a hash ring or a load balancer: the largest number of requests that a server received, divided by its fair share by"
                     + " weight for the time that it was running (max/mean)."),
     MOVED_KEYS(
             "moved-keys",
+            Source.RING,
             Unit.PERCENT,
             0,
             "For a system with a hash ring: the percentage of stored replicas that got a new owner, summed over all membership changes."),
-    EVENT("leader-changed", Unit.COUNT, 0, "The number of times that the system reported this event."),
+    EVENT("leader-changed", Source.EVENTS, Unit.COUNT, 0, "The number of times that the system reported this event."),
     /** The percentage of failed runs. This metric is available only in comparisons. */
-    FAILED_RUNS("failed runs", Unit.PERCENT, -1, "The percentage of runs that failed a check or missed a threshold.");
+    FAILED_RUNS(
+            "failed runs",
+            Source.VERDICTS,
+            Unit.PERCENT,
+            -1,
+            "The percentage of runs that failed a check or missed a threshold.");
+
+    /** The data from which a metric is computed. Metrics with the same source share their needs and their counting rules. */
+    @API(status = API.Status.INTERNAL)
+    public enum Source {
+        LATENCIES,
+        OUTCOMES,
+        RESPONSES,
+        OUTAGES,
+        LOST_WRITES,
+        COMMITS,
+        LEADERS,
+        HOLDERS,
+        ELECTION,
+        JOB,
+        TRAFFIC,
+        RING,
+        EVENTS,
+        VERDICTS
+    }
 
     /** The unit of a metric. */
     @API(status = EXPERIMENTAL, since = "0.3.0")
@@ -230,25 +277,24 @@ public enum Measure {
         }
     }
 
-    /** The name of a latency between that of the operation and that of the statistic. */
-    private static final String LATENCY = "-latency.";
-
     private static final Pattern PERCENTILES = Pattern.compile("p[0-9]{2,9}");
 
     /** The metrics that thresholds can limit, in addition to the events that systems report. */
     public static final List<Measure> LIMITED = Arrays.stream(values())
-            .filter(measure -> measure.compareTo(EVENT) < 0)
+            .filter(measure -> measure != EVENT && measure != FAILED_RUNS)
             .toList();
 
     private final String word;
+    private final Source source;
     private final Unit unit;
     /** 1 if more is better, -1 if less is better, 0 if neither is. */
     private final int direction;
 
     private final String description;
 
-    Measure(String word, Unit unit, int direction, String description) {
+    Measure(String word, Source source, Unit unit, int direction, String description) {
         this.word = word;
+        this.source = source;
         this.unit = unit;
         this.direction = direction;
         this.description = description;
@@ -258,7 +304,10 @@ public enum Measure {
     public static Optional<Measure> named(String name) {
         String standard = name.equals(Threshold.ERROR_RATE) ? ANSWERED.word : standardName(name);
         int latency = standard.indexOf(LATENCY);
-        String word = latency < 0 ? standard : standard.substring(latency + LATENCY.length());
+        // By the rule for p999, p100 would be the 10th percentile.
+        String word = latency < 0
+                ? standard
+                : standard.substring(latency + LATENCY.length()).replaceFirst("^p100+$", MAX.word);
         return LIMITED.stream()
                 .filter(measure -> measure.isLatency() == (latency > 0))
                 .filter(measure ->
@@ -292,6 +341,42 @@ public enum Measure {
         return (int) Math.signum(difference) * direction;
     }
 
+    /** Returns the data from which the metric is computed. */
+    @API(status = API.Status.INTERNAL)
+    public Source source() {
+        return source;
+    }
+
+    /** Returns what a scenario lacks to measure this metric with any seed; empty if it lacks nothing. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<String> unmetNeed(SystemSpec system, WorkloadSpec workload) {
+        List<String> roles = system.provider().roles();
+        boolean isReported = system.provider().reports(word, system.options());
+        LockUsage lock = workload.provider().lockUsage(workload.options(), new History(), List.of(), 0);
+        return switch (source) {
+            case LATENCIES, OUTCOMES, RESPONSES, TRAFFIC, EVENTS, VERDICTS -> Optional.empty();
+            case OUTAGES -> unless(!(lock instanceof JobRuns), "continuous requests (for a job, use missed-periods)");
+            case LOST_WRITES -> unless(isReported, "a system that counts lost writes, such as primary-copy");
+            case COMMITS -> unless(isReported, "a system with a replicated log, such as raft-kv");
+            case LEADERS ->
+                unless(isReported && (roles.contains("leader") || roles.contains("primary")), "a system with a leader");
+            case HOLDERS -> unless(roles.contains("holder"), "a lock, such as raft-lock");
+            case ELECTION ->
+                unless(
+                        lock instanceof Leadership,
+                        "the leader-election workload on a lock (for the failover of servers, use unavailable)");
+            case JOB -> unless(lock instanceof JobRuns, "the scheduled-job workload");
+            case RING ->
+                unless(
+                        isReported || system.provider().reports("balance", system.options()),
+                        "a system with a hash ring, such as dynamo-kv");
+        };
+    }
+
+    private static Optional<String> unless(boolean isMet, String need) {
+        return isMet ? Optional.empty() : Optional.of(need);
+    }
+
     /** Returns the unit. */
     public Unit unit() {
         return unit;
@@ -299,17 +384,17 @@ public enum Measure {
 
     /** Returns whether this is a latency, which can be measured for each operation type. */
     public boolean isLatency() {
-        return this == PERCENTILE || this == MAX || this == MEAN;
+        return source == Source.LATENCIES;
     }
 
     /** Returns whether this is a percentage of the requests. */
     public boolean isShare() {
-        return this == ANSWERED || this == FAILED || this == UNKNOWN;
+        return source == Source.OUTCOMES;
     }
 
     /** Returns whether this metric describes the load balance of a hash ring. */
     public boolean isBalance() {
-        return unit == Unit.RATIO || this == MOVED_KEYS;
+        return source == Source.RING;
     }
 
     /** Returns the value of this metric between two virtual times in nanoseconds; empty if the workload has nothing to measure for it. */

@@ -57,27 +57,18 @@ public record Threshold(
 
     /** Returns the label used in results: the metric name, followed by the measured part unless that is the whole run. */
     public String label() {
-        return name + part;
+        return Metric.of(this).label();
     }
 
     /** Returns the percentile as a fraction from 0 to 1, for example 0.95 for {@code op-latency.p95}. */
     public BigDecimal quantile() {
-        String digits = name.substring(name.lastIndexOf(".p") + 2);
-        return new BigDecimal("0." + digits);
+        return Metric.of(this).quantile();
     }
 
     /** Returns the statistic that a latency threshold limits; empty if there are no latencies. */
     @API(status = API.Status.INTERNAL)
     public Optional<BigDecimal> statistic(LatencyDistribution latencies) {
-        if (latencies.count() == 0) {
-            return Optional.empty();
-        }
-        return Optional.of(BigDecimal.valueOf(
-                switch (measure) {
-                    case MAX -> latencies.max();
-                    case MEAN -> latencies.mean();
-                    default -> latencies.quantile(quantile().doubleValue());
-                }));
+        return Metric.of(this).statistic(latencies);
     }
 
     /** Converts a value of the {@link #measure} to the value that this threshold limits, or back. Only an error rate differs. */

@@ -1,22 +1,22 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.Measure;
-import dev.orrery.scenarios.result.CheckVerdict;
-import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.Metric;
+import dev.orrery.scenarios.result.Breach;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.NoteCounter;
 import dev.orrery.scenarios.run.RequestMetrics;
+import dev.orrery.scenarios.run.RunMetrics;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
-import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
-import dev.orrery.sim.exhibit.JobRuns;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,20 +60,19 @@ public record Sample(
     /** Runs a failure mode; empty if the run was cancelled. */
     static Optional<Sample> run(FailureMode mode, Seed seed, Progress progress) {
         Subject subject = Objects.requireNonNull(mode.subject());
-        Failovers failovers = new Failovers(subject.scenario().warmUp());
+        NoteCounter notes = new NoteCounter();
         // A run continues after a violation, so that all runs cover the same time.
         FinishedRun run = Runs.run(
-                subject,
-                seed,
-                RunOptions.LEAN.keepGoing(true).observer(failovers).progress(progress));
+                subject, seed, RunOptions.LEAN.keepGoing(true).observer(notes).progress(progress));
         RunResult result = run.result();
         if (result.outcome().interrupted()) {
             return Optional.empty();
         }
         RequestMetrics requests = run.requests();
         RequestMetrics writes = requests.only(request -> !request.name().equals("read"));
-        boolean hasOutages = run.broken() == null && !(result.lock() instanceof JobRuns);
-        double outage = hasOutages ? Math.max(requests.longestOutage(), writes.longestOutage()) : Double.NaN;
+        RunMetrics metrics = run.metrics(notes);
+        double total = run.broken() == null ? value(metrics, Metric.of(Measure.UNAVAILABLE)) : Double.NaN;
+        double outage = Math.max(total, (double) writes.longestOutage());
         boolean lacksWrites = (run.writesLost().isPresent()
                         || result.checks().stream().anyMatch(check -> DURABILITY.contains(check.name())))
                 && writes.ledger().sent().stream().noneMatch(Request::succeeded);
@@ -85,17 +84,15 @@ public record Sample(
                 lacksWrites
                         ? Double.NaN
                         : run.writesLost().map(Long::doubleValue).orElse(isDurable(result) ? 0 : Double.NaN),
-                LatencyFigures.of(requests.ledger()).stream()
-                        .filter(latency -> latency.f().equals(LatencyFigures.ALL))
-                        .mapToDouble(LatencyFigures::p99)
-                        .findFirst()
-                        .orElse(Double.NaN),
-                requests.value(Measure.ANSWERED)
-                        .map(answered -> 100 - answered.doubleValue())
-                        .orElse(Double.NaN),
+                value(metrics, Metric.of(Measure.PERCENTILE)),
+                100 - value(metrics, Metric.of(Measure.ANSWERED)),
                 lacksWrites,
-                failovers.happened,
+                value(metrics, Metric.ofEvent("leader-changed")) > 0,
                 violations(result)));
+    }
+
+    private static double value(RunMetrics metrics, Metric metric) {
+        return metrics.value(metric).map(BigDecimal::doubleValue).orElse(Double.NaN);
     }
 
     /** Returns whether a key of {@link #violations} proves that a write was lost. */
@@ -119,33 +116,7 @@ public record Sample(
 
     private static Map<String, String> violations(RunResult result) {
         Map<String, String> violations = new LinkedHashMap<>();
-        for (CheckVerdict check : result.checks()) {
-            if (check.verdict() == Verdict.FAIL) {
-                violations.put(check.name() + " failed", check.name() + ": " + check.brief());
-            }
-        }
-        for (RunResult.Threshold threshold : result.thresholds()) {
-            if (threshold.verdict() == Verdict.FAIL) {
-                violations.put(
-                        threshold.name() + " " + threshold.limit() + " missed",
-                        threshold.name() + ": " + threshold.value() + ", limit " + threshold.limit());
-            }
-        }
+        Breach.in(result).forEach(breach -> violations.put(breach.title(), breach.name() + ": " + breach.detail()));
         return violations;
-    }
-
-    /** An observer that detects a change of the leader after the warm-up. */
-    private static final class Failovers implements Observer {
-        private final long warmUp;
-        boolean happened;
-
-        Failovers(long warmUp) {
-            this.warmUp = warmUp;
-        }
-
-        @Override
-        public void note(NodeId node, String event, String field, long value, long at) {
-            happened |= at >= warmUp && event.equals("leader-changed");
-        }
     }
 }

@@ -4,6 +4,7 @@ import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.Plot;
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.compare.ComparedMeasure.Kind;
 import dev.orrery.scenarios.compare.PairedDifference.Interval;
 import dev.orrery.scenarios.result.FaultWarnings;
@@ -124,20 +125,20 @@ public record Comparison(
 
         /** Returns whether the variant was found to be better than the baseline. */
         public boolean isBetter() {
-            return certainty == Certainty.FOUND && measure.isBetter(figures.difference());
+            return certainty == Certainty.FOUND && measure.judge(figures.difference()) > 0;
         }
 
         /** Returns whether the variant was found to be worse than the baseline. */
         public boolean isWorse() {
-            return certainty == Certainty.FOUND && measure.isWorse(figures.difference());
+            return certainty == Certainty.FOUND && measure.judge(figures.difference()) < 0;
         }
 
         /** Returns the result in words, such as {@code better} or {@code no difference found}. */
         public String words() {
             double difference = figures.difference();
-            String word = measure.isBetter(difference)
+            String word = measure.judge(difference) > 0
                     ? "better"
-                    : measure.isWorse(difference) ? "worse" : difference > 0 ? "more" : "fewer";
+                    : measure.judge(difference) < 0 ? "worse" : difference > 0 ? "more" : "fewer";
             return switch (certainty) {
                 case CUT_SHORT -> "cannot be compared";
                 case EQUAL -> "equal";
@@ -396,8 +397,8 @@ public record Comparison(
                         Axis.percent("seeds (%)"),
                         lines(
                                 variants,
-                                (i, name) -> distribution(
-                                        name, values(bySeed, i, new ComparedMeasure(Kind.LATENCY, "op-latency.p99"))))),
+                                (i, name) ->
+                                        distribution(name, values(bySeed, i, ComparedMeasure.of(Measure.PERCENTILE))))),
                 plot(
                         "unavailable",
                         "Longest outage by seed",
@@ -405,8 +406,8 @@ public record Comparison(
                         Axis.percent("seeds (%)"),
                         lines(
                                 variants,
-                                (i, name) ->
-                                        distribution(name, values(bySeed, i, ComparedMeasure.of(Kind.UNAVAILABLE))))));
+                                (i, name) -> distribution(
+                                        name, values(bySeed, i, ComparedMeasure.of(Measure.UNAVAILABLE))))));
     }
 
     private static LinePlot plot(String name, String title, Axis x, Axis y, List<Line> lines) {

@@ -23,7 +23,7 @@ public final class ComparisonState {
             "orrery-comparison-part",
             1,
             keys -> new Saved(
-                    keys.key("version", Saved::version, Codec.TEXT),
+                    keys.key("version", Saved::version, Codec.TEXT.as(text -> text, ComparisonState::current)),
                     keys.key("seeds", Saved::seeds, Codec.TEXT),
                     keys.key("variants", Saved::variants, Codec.map(Codec.TEXT)),
                     keys.key("curves", Saved::curves, Codec.list(Sums.CODEC)),
@@ -124,7 +124,7 @@ public final class ComparisonState {
     public static ComparisonState read(String text, ComparisonState begun) {
         Saved saved = DOCUMENT.read(text);
         Saved now = DOCUMENT.read(begun.text());
-        require("version", saved.version(), now.version());
+
         require("seeds", saved.seeds(), now.seeds());
         require("variants", saved.variants(), now.variants());
         ComparisonState state = new ComparisonState(begun.variants, begun.seeds);
@@ -133,6 +133,12 @@ public final class ComparisonState {
         }
         saved.runs().forEach((place, found) -> state.figures.put(Long.valueOf(place), found));
         return state;
+    }
+
+    /** Rejects another version before its runs are read, because it may have other metrics. */
+    private static String current(String version) {
+        require("version", version, Version.current().stamp());
+        return version;
     }
 
     private static void require(String key, Object there, Object now) {

@@ -75,7 +75,7 @@ final class MeasureCurves {
             lines.add(new Line(curve, Stroke.MEASURED, points));
             bands.add(new Band(measures.size() == 1 ? "95% interval" : curve + ", 95% interval", reaches));
         });
-        Unit unit = measures.keySet().iterator().next().kind().measure().unit();
+        Unit unit = measures.keySet().iterator().next().measure().unit();
         String y = name + (unit == Unit.NANOSECONDS ? " (ms)" : unit == Unit.PERCENT ? " (%)" : "");
         return new LinePlot(
                 "by-value-" + name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
@@ -109,6 +109,6 @@ final class MeasureCurves {
     /** Returns the baseline's mean plus a difference, in milliseconds if it is a duration. */
     private static double scaled(Difference measured, double difference) {
         double sum = Math.max(0, measured.figures().baseline() + difference);
-        return measured.measure().kind().measure().unit() == Unit.NANOSECONDS ? sum / NANOS_PER_MS : sum;
+        return measured.measure().measure().unit() == Unit.NANOSECONDS ? sum / NANOS_PER_MS : sum;
     }
 }

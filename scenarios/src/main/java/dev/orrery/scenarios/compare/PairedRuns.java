@@ -1,19 +1,16 @@
 package dev.orrery.scenarios.compare;
 
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.NoteCounter;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.scenarios.seeds.ParallelRuns;
-import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Runs all variants with each seed. A seed counts only when all variants have run with it. */
@@ -53,19 +50,16 @@ public final class PairedRuns {
         List<RunFigures> found = new ArrayList<>();
         List<@Nullable RequestLedger> ledgers = new ArrayList<>();
         for (Variant variant : state.variants()) {
-            EventCounter events = new EventCounter();
+            NoteCounter notes = new NoteCounter();
             try {
                 // A run continues after a violation, so that its figures cover the same time as those of the others.
                 RunOptions options =
-                        RunOptions.LEAN.keepGoing(true).observer(events).progress(untilUnwanted);
+                        RunOptions.LEAN.keepGoing(true).observer(notes).progress(untilUnwanted);
                 FinishedRun run = Runs.run(variant.subject(), seed, options);
                 if (run.result().outcome().interrupted()) {
                     return;
                 }
-                found.add(RunFigures.of(
-                        run,
-                        events.counts,
-                        variant.subject().scenario().workload().timeout()));
+                found.add(RunFigures.of(run, notes));
                 ledgers.add(run.broken() == null ? run.requests().ledger() : null);
             } catch (OutOfMemoryError full) {
                 throw new FullHeapException(seed, full);
@@ -75,15 +69,5 @@ public final class PairedRuns {
             }
         }
         state.add(place, found, ledgers);
-    }
-
-    /** Counts the events that processes report. */
-    private static final class EventCounter implements Observer {
-        private final Map<String, Integer> counts = new TreeMap<>();
-
-        @Override
-        public void note(NodeId node, String event, String field, long value, long at) {
-            counts.merge(event, 1, Integer::sum);
-        }
     }
 }

@@ -1,23 +1,24 @@
 package dev.orrery.scenarios.compare;
 
+import static dev.orrery.scenarios.Threshold.ALL_OPERATIONS;
+
 import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
+import dev.orrery.scenarios.Threshold.Part;
 import dev.orrery.scenarios.compare.ComparedMeasure.Kind;
 import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.Breach;
 import dev.orrery.scenarios.result.FaultWarning;
-import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RequestMetrics;
+import dev.orrery.scenarios.run.NoteCounter;
+import dev.orrery.scenarios.run.RunMetrics;
 import dev.orrery.sim.exhibit.BackendLoad;
-import dev.orrery.sim.exhibit.Leadership;
-import dev.orrery.sim.exhibit.LoadBalance;
-import dev.orrery.sim.exhibit.LockUsage;
-import dev.orrery.sim.history.History;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -41,7 +42,7 @@ record RunFigures(
 
     private static final double PERCENT = 100;
 
-    /** The figures as a part of a comparison's state. Each value is a list: the kind of its measure, the name, and the number. */
+    /** The figures as a part of a comparison's state. Each value is a list: the kind of its measure, the name, the number and the catalogue's entry. */
     static final Codec<RunFigures> CODEC = Codec.object(keys -> new RunFigures(
             keys.key("complete", RunFigures::isComplete, Codec.FLAG),
             keys.key("verdict", RunFigures::verdict, Codec.word(Verdict.values(), Verdict::name)),
@@ -57,154 +58,91 @@ record RunFigures(
                     List.of()),
             keys.key("warnings", RunFigures::warnings, Codec.list(ResultJson.FAULT_WARNING), List.of())));
 
-    /** The name of the check that an exception of the program fails. */
-    private static final String CRASH = "crash";
+    private static final ComparedMeasure FAILED_RUNS = failure(Kind.FAILED_RUNS, Measure.FAILED_RUNS.word());
 
-    /**
-     * Measures a run.
-     *
-     * @param events the number of times that the system reported each event
-     * @param timeout the timeout of a request in nanoseconds
-     */
-    static RunFigures of(FinishedRun run, Map<String, Integer> events, long timeout) {
+    /** The hit rate of a load balancer's caches, a percentage of which more is better. */
+    private static final ComparedMeasure HIT_RATE = new ComparedMeasure(Kind.WHOLE_RUN, Measure.ANSWERED, "hit rate");
+
+    /** Measures a run, given the counter that observed it. */
+    static RunFigures of(FinishedRun run, NoteCounter notes) {
         RunResult result = run.result();
+        RunMetrics metrics = run.metrics(notes);
         Map<ComparedMeasure, Double> values = new TreeMap<>();
-        History history = run.history();
-        long end = result.extent().virtualNanos();
-        RequestMetrics requests = run.requests();
-        for (LatencyFigures latency : LatencyFigures.of(requests.ledger())) {
-            boolean isOfAll = latency.f().equals(LatencyFigures.ALL);
-            addLatency(values, latency, isOfAll ? Kind.LATENCY : Kind.OPERATION_LATENCY, "");
-        }
-        OperationCounts operations = result.operations();
-        for (Kind kind : List.of(Kind.THROUGHPUT, Kind.UNAVAILABLE, Kind.FAILED, Kind.UNKNOWN)) {
-            requests.value(kind.measure())
-                    .filter(value -> !result.hasServices())
-                    .ifPresent(value -> values.put(ComparedMeasure.of(kind), value.doubleValue()));
-        }
         List<String> cutShort = new ArrayList<>();
-        if (requests.endsInOutage(timeout)) {
-            cutShort.add(Measure.UNAVAILABLE.word());
-        }
-        for (String zone : history.zones().size() > 1 ? history.zones() : List.<String>of()) {
-            RequestMetrics here = requests.inZone(zone);
-            String where = " in zone " + zone;
-            LatencyFigures.of(here.ledger()).stream()
-                    .limit(1)
-                    .forEach(latency -> addLatency(values, latency, Kind.ZONE_LATENCY, where));
-            if (here.endsInOutage(timeout)) {
-                cutShort.add(Measure.UNAVAILABLE.word() + where);
+        compared(run, metrics, notes).forEach((metric, kind) -> {
+            ComparedMeasure row = new ComparedMeasure(kind, metric.measure(), metric.label());
+            metrics.value(metric).ifPresent(value -> values.put(row, value.doubleValue()));
+            if (metrics.isCutShort(metric)) {
+                cutShort.add(row.name());
             }
-            here.value(Measure.UNAVAILABLE)
-                    .ifPresent(outage -> values.put(
-                            new ComparedMeasure(Kind.ZONE_UNAVAILABLE, "unavailable" + where), outage.doubleValue()));
+        });
+        List<BackendLoad> backends = run.backends();
+        if (!backends.isEmpty()) {
+            // These servers do not talk to each other.
+            values.keySet().removeIf(row -> row.measure().source() == Measure.Source.TRAFFIC);
         }
-        if (operations.ok() > 0) {
-            values.put(ComparedMeasure.of(Kind.MESSAGES), (double) run.messagesAmongServers() / operations.ok());
+        BackendLoad.hitPercent(backends).ifPresent(rate -> values.put(HIT_RATE, rate));
+        for (Breach breach : Breach.in(result)) {
+            values.put(FAILED_RUNS, PERCENT);
+            values.put(failure(breach.isCheck() ? Kind.CHECK : Kind.THRESHOLD, breach.title()), PERCENT);
         }
-        LoadBalance balance = run.balance();
-        if (balance != null) {
-            addBalance(values, balance);
-        }
-        addBackends(values, run.backends());
-        LockUsage lock = result.lock();
-        if (lock != null) {
-            addLock(values, lock, run.warmUp(), end);
-        }
-        if (lock instanceof Leadership leaders) {
-            if (leaders.takeovers(run.warmUp(), end).stream().anyMatch(each -> each.successor() == null)) {
-                cutShort.add(Measure.TAKEOVER.word());
-            }
-            leaders.twoLeadersSince().ifPresent(since -> cutShort.add(Measure.SEVERAL_HOLDERS.word()));
-        }
-        events.forEach((event, count) -> values.put(new ComparedMeasure(Kind.EVENT, event), (double) count));
-        addFailures(result, values);
-        boolean isExpected = result.outcome().expected() || hasExpectedFailure(result);
-        Verdict verdict = isExpected ? Verdict.PASS : result.outcome().verdict();
+        // The run went on after the expected failure, so other checks may have failed too.
+        Verdict verdict = Signature.fails(result, result.outcome().expect())
+                ? Verdict.PASS
+                : result.outcome().verdict();
         return new RunFigures(
                 run.broken() == null, verdict, values, cutShort, result.plan().caveats());
     }
 
-    private static void addBalance(Map<ComparedMeasure, Double> values, LoadBalance balance) {
+    /** Returns each metric of the catalogue that applies to a run, and the details by operation, zone and event. */
+    private static Map<Metric, Kind> compared(FinishedRun run, RunMetrics metrics, NoteCounter notes) {
+        Map<Metric, Kind> all = new LinkedHashMap<>();
         for (Measure measure : Measure.LIMITED) {
-            Kind kind = measure == Measure.MOVED_KEYS ? Kind.MOVED_KEYS : Kind.BALANCE;
-            measure.of(balance)
-                    .ifPresent(value -> values.put(new ComparedMeasure(kind, measure.word()), value.doubleValue()));
-        }
-    }
-
-    private static void addBackends(Map<ComparedMeasure, Double> values, List<BackendLoad> backends) {
-        if (!backends.isEmpty()) {
-            // These servers neither store keys nor talk to each other.
-            values.remove(ComparedMeasure.of(Kind.MOVED_KEYS));
-            values.remove(ComparedMeasure.of(Kind.MESSAGES));
-        }
-        BackendLoad.hitPercent(backends)
-                .ifPresent(rate -> values.put(new ComparedMeasure(Kind.HIT_RATE, "hit rate"), rate));
-    }
-
-    private static void addLock(Map<ComparedMeasure, Double> values, LockUsage lock, long from, long until) {
-        for (Measure measure : Measure.LIMITED) {
-            Kind kind = measure.unit() == Measure.Unit.COUNT ? Kind.LOCK_COUNT : Kind.LOCK_TIME;
-            measure.of(lock, from, until)
-                    .ifPresent(value -> values.put(new ComparedMeasure(kind, measure.word()), value.doubleValue()));
-        }
-    }
-
-    private static void addLatency(
-            Map<ComparedMeasure, Double> values, LatencyFigures latency, Kind kind, String where) {
-        String name = (latency.f().equals(LatencyFigures.ALL) ? "op" : latency.f()) + "-latency.";
-        values.put(new ComparedMeasure(kind, name + "p50" + where), (double) latency.p50());
-        values.put(new ComparedMeasure(kind, name + "p99" + where), (double) latency.p99());
-        values.put(new ComparedMeasure(kind, name + "p999" + where), (double) latency.p999());
-    }
-
-    /** Returns whether the check failed that the scenario expects to; after that, the run went on, and others may fail too. */
-    private static boolean hasExpectedFailure(RunResult result) {
-        return result.checks().stream()
-                .anyMatch(check -> check.verdict() == Verdict.FAIL
-                        && check.name().equals(result.outcome().expect()));
-    }
-
-    private static void addFailures(RunResult result, Map<ComparedMeasure, Double> values) {
-        if (result.outcome().verdict() == Verdict.FAIL) {
-            values.put(ComparedMeasure.of(Kind.FAILED_RUNS), PERCENT);
-        }
-        for (CheckVerdict check : result.checks()) {
-            if (check.verdict() == Verdict.FAIL) {
-                values.put(new ComparedMeasure(Kind.CHECK, check.name() + " failed"), PERCENT);
+            if (!run.result().hasServices() && metrics.unmetNeed(measure).isEmpty()) {
+                Metric.usual(measure, ALL_OPERATIONS, Part.WHOLE).forEach(metric -> all.put(metric, Kind.WHOLE_RUN));
             }
         }
-        for (RunResult.Threshold threshold : result.thresholds()) {
-            if (threshold.verdict() == Verdict.FAIL) {
-                values.put(
-                        new ComparedMeasure(Kind.THRESHOLD, threshold.name() + " " + threshold.limit() + " missed"),
-                        PERCENT);
+        for (String f : run.requests().ledger().timedByName().keySet()) {
+            Metric.usual(Measure.PERCENTILE, f, Part.WHOLE)
+                    .forEach(metric -> all.putIfAbsent(metric, Kind.OPERATION_LATENCY));
+        }
+        List<String> zones = run.history().zones();
+        for (String zone : zones.size() > 1 ? zones : List.<String>of()) {
+            Part part = new Part(zone, Part.WHOLE.from(), Part.WHOLE.until());
+            for (Measure measure : List.of(Measure.PERCENTILE, Measure.UNAVAILABLE)) {
+                Metric.usual(measure, ALL_OPERATIONS, part).forEach(metric -> all.put(metric, Kind.ZONE));
             }
         }
+        notes.events().forEach(event -> all.put(Metric.ofEvent(event), Kind.EVENT));
+        return all;
+    }
+
+    private static ComparedMeasure failure(Kind kind, String name) {
+        return new ComparedMeasure(kind, Measure.FAILED_RUNS, name);
     }
 
     /** Returns the figures of a run that an exception ended without a result. */
     static RunFigures ofCrash() {
-        return new RunFigures(
-                false,
-                Verdict.FAIL,
-                Map.of(ComparedMeasure.of(Kind.FAILED_RUNS), PERCENT, new ComparedMeasure(Kind.CHECK, CRASH), PERCENT),
-                List.of(),
-                List.of());
+        Map<ComparedMeasure, Double> values =
+                Map.of(FAILED_RUNS, PERCENT, failure(Kind.CHECK, Signature.CRASH), PERCENT);
+        return new RunFigures(false, Verdict.FAIL, values, List.of(), List.of());
     }
 
     private static List<List<Object>> rows(Map<ComparedMeasure, Double> values) {
         return values.entrySet().stream()
                 .map(value -> List.<Object>of(
-                        value.getKey().kind().name(), value.getKey().name(), value.getValue()))
+                        value.getKey().kind().name(),
+                        value.getKey().name(),
+                        value.getValue(),
+                        value.getKey().measure().name()))
                 .toList();
     }
 
     private static Map<ComparedMeasure, Double> values(List<List<Object>> rows) {
         Map<ComparedMeasure, Double> values = new TreeMap<>();
         rows.forEach(row -> values.put(
-                new ComparedMeasure(Kind.valueOf((String) row.get(0)), (String) row.get(1)),
+                new ComparedMeasure(
+                        Kind.valueOf((String) row.get(0)), Measure.valueOf((String) row.get(3)), (String) row.get(1)),
                 ((Number) row.get(2)).doubleValue()));
         return values;
     }
@@ -214,6 +152,7 @@ record RunFigures(
         if (!isComplete && !measure.kind().isShareOfRuns()) {
             return Double.NaN;
         }
-        return values.getOrDefault(measure, measure.kind().isZeroIfAbsent() ? 0 : Double.NaN);
+        boolean isZeroIfAbsent = measure.kind().isShareOfRuns() || measure.kind() == Kind.EVENT;
+        return values.getOrDefault(measure, isZeroIfAbsent ? 0 : Double.NaN);
     }
 }

@@ -44,7 +44,10 @@ final class VariantCurves {
                 completed[windows.of(request.endedAt())]++;
             }
         }
-        ledger.timed().forEach(request -> latencies.recordValueWithCount(request.latency(), request.count()));
+        // A later step of a sequence has the count 0, but it has a latency.
+        for (Request request : ledger.timed()) {
+            latencies.recordValueWithCount(request.latency(), Math.max(1, request.count()));
+        }
         runs++;
     }
 

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.listing;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.scenarios.Measure;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,7 +20,18 @@ public record MetricRules(String title, List<String> words, String markdown) {
         return Stream.of(text.split("\n## ", -1))
                 .skip(1)
                 .map(section -> section.split("\n", 3))
-                .map(parts -> new MetricRules(parts[0], List.of(parts[1].split(" ", -1)), parts[2].strip()))
+                .map(parts -> new MetricRules(parts[0], words(parts[1]), parts[2].strip()))
+                .toList();
+    }
+
+    /** Returns the words of a line, with each source replaced by its metrics. */
+    private static List<String> words(String line) {
+        return Stream.of(line.split(" ", -1))
+                .flatMap(word -> Character.isLowerCase(word.charAt(0))
+                        ? Stream.of(word)
+                        : Measure.LIMITED.stream()
+                                .filter(measure -> measure.source() == Measure.Source.valueOf(word))
+                                .map(Measure::example))
                 .toList();
     }
 

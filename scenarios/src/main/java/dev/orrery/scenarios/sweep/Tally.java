@@ -103,7 +103,7 @@ public final class Tally {
         Verdict verdict = result.outcome().verdict();
         add(new Sums(
                 verdict == Verdict.PASS ? 1 : 0,
-                hasShown(result) ? 1 : 0,
+                Signature.fails(result, result.outcome().expect()) ? 1 : 0,
                 length,
                 result.extent().virtualNanos(),
                 result.operations(),
@@ -144,13 +144,6 @@ public final class Tally {
     void add(Seed seed, Throwable thrown) {
         failures.add(Group.of(Signature.of(thrown), seed.value(), thrown.toString(), 0));
         failures.seeds.add(seed.value());
-    }
-
-    private static boolean hasShown(RunResult result) {
-        String expect = result.outcome().expect();
-        return result.checks().stream()
-                .anyMatch(
-                        check -> check.verdict() == Verdict.FAIL && check.name().equals(expect));
     }
 
     private static String message(RunResult result, Signature signature) {

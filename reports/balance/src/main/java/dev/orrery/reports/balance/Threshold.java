@@ -3,24 +3,27 @@ package dev.orrery.reports.balance;
 import static dev.orrery.reports.text.Format.decimals;
 
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.language.keys.ThresholdParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 
 /**
  * An upper limit for a result of a load-balance report.
  *
  * @param metric {@code requests}, {@code keys}, {@code bytes} or {@code replicas} for that max/mean, or {@code moved}
  * @param limit a max/mean, or the fraction of keys that may move
+ * @param isStrict whether a result that equals the limit misses it
  */
-public record Threshold(String metric, double limit) {
+public record Threshold(String metric, double limit, boolean isStrict) {
     static final String REQUESTS = "requests";
 
     private static final String MOVED = "moved";
-    private static final Pattern FORM =
-            Pattern.compile("(?:(requests|keys|bytes|replicas|moved)(?:=|<=))?(\\d+(?:\\.\\d+)?)([x%]?)");
+
+    /** The relative size of a floating-point rounding error. */
+    private static final double ROUNDING = 1e-12;
 
     /**
      * The outcome of comparing one result with its limit.
@@ -28,31 +31,42 @@ public record Threshold(String metric, double limit) {
      * @param subject the result in words, such as {@code requests max/mean}
      * @param text a line for people, with the value and the limit
      */
-    public record Verdict(String subject, double value, double limit, String text) {
-        /** Returns whether the value is within the limit, allowing for floating-point rounding. */
-        public boolean passed() {
-            return value <= limit + 1e-12;
-        }
-    }
+    public record Verdict(String subject, double value, double limit, boolean passed, String text) {}
 
     /**
-     * Parses a threshold such as {@code 1.25}, {@code keys=1.1} or {@code moved=10%}.
+     * Parses a threshold such as {@code requests<1.25}, or a short form for "at most": {@code 1.25}, {@code keys=1.1} or {@code moved=10%}.
      *
      * @throws IllegalArgumentException if the text is invalid
      */
     public static Threshold parse(String text) {
-        Matcher form = FORM.matcher(text.replace(" ", ""));
-        if (form.matches()) {
-            String metric = form.group(1) == null ? REQUESTS : form.group(1);
-            double number = Double.parseDouble(form.group(2));
-            boolean isPercent = form.group(3).equals("%");
-            if (metric.equals(MOVED) ? isPercent : !isPercent && number >= 1) {
-                return new Threshold(metric, isPercent ? number / 100 : number);
-            }
-        }
-        throw new IllegalArgumentException(
-                "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25 (for requests),"
-                        + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage of keys, such as moved=10%");
+        String full =
+                text.replace(" ", "").replaceFirst("^(?=\\d)", REQUESTS + "=").replaceFirst("\\b=", "<=");
+        return ThresholdParser.option(full, Threshold::measure)
+                .filter(parsed ->
+                        parsed.isUpperLimit() && measure(parsed.name()).isPresent())
+                .map(parsed -> new Threshold(
+                        shortName(parsed.name()),
+                        parsed.limit().doubleValue() / (parsed.measure() == Measure.MOVED_KEYS ? 100 : 1),
+                        !parsed.holds(parsed.limit())))
+                .filter(parsed -> parsed.metric.equals(MOVED) || parsed.limit >= 1)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25 (for requests),"
+                                + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage of keys, such as moved=10%"));
+    }
+
+    /** Returns the catalogue's entry for a result. Bytes and replicas are weighted keys. */
+    private static Optional<Measure> measure(String name) {
+        return switch (shortName(name)) {
+            case REQUESTS -> Optional.of(Measure.REQUEST_BALANCE);
+            case "keys", "bytes", "replicas" -> Optional.of(Measure.KEY_BALANCE);
+            case MOVED -> Optional.of(Measure.MOVED_KEYS);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Shortens the name that a metric has in scenarios, such as {@code balance.keys} or {@code moved-keys}. */
+    private static String shortName(String name) {
+        return name.replaceFirst("^balance\\.|(?<=^moved)-keys$", "");
     }
 
     /**
@@ -112,7 +126,8 @@ public record Threshold(String metric, double limit) {
                 subject,
                 value,
                 limit,
-                subject + " is " + decimals(value * scale, decimals) + unit + ", limit "
+                isStrict ? value < limit - ROUNDING : value <= limit + ROUNDING,
+                subject + " is " + decimals(value * scale, decimals) + unit + ", limit " + (isStrict ? "< " : "")
                         + decimals(limit * scale, decimals) + unit);
     }
 }

@@ -47,12 +47,7 @@ public record Signature(String check, String shape) implements Comparable<Signat
 
     /** Returns whether a run failed the check or missed the threshold with this name. */
     public static boolean fails(RunResult result, String name) {
-        return result.checks().stream()
-                        .anyMatch(check ->
-                                check.verdict() == Verdict.FAIL && check.name().equals(name))
-                || result.thresholds().stream()
-                        .anyMatch(limit ->
-                                limit.verdict() == Verdict.FAIL && limit.name().equals(name));
+        return Breach.in(result).stream().anyMatch(breach -> breach.name().equals(name));
     }
 
     /** Returns the signature of an exception that ended a run: its class and the method that threw it. */

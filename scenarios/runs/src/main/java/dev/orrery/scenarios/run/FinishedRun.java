@@ -175,9 +175,15 @@ public final class FinishedRun {
         return requests;
     }
 
+    /** Returns the values of all metrics, given a counter that observed the run. */
+    @API(status = API.Status.INTERNAL)
+    public RunMetrics metrics(NoteCounter observer) {
+        return new RunMetrics(scenario, simulation, cluster, requests, observer, balance(), result.lock());
+    }
+
     /** Returns the number of acknowledged writes that the cluster no longer has; empty if the system does not count them. */
     public Optional<Long> writesLost() {
-        return RunSetup.writesLost(simulation);
+        return RunMetrics.writesLost(simulation);
     }
 
     /** Measures the load on the servers. The result includes this load only if {@link RunOptions#reports} is enabled. */

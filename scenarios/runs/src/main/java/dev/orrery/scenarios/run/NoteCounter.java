@@ -1,26 +1,29 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Measure.Source;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.node.NodeId;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import org.apiguardian.api.API;
 
-/** Counts the events that are goals of a scenario or have a threshold, and measures how far replicas are behind if that has one. */
-final class NoteCounter implements Observer {
+/** An observer that records the events, roles and commits from which goals and metrics are computed. */
+@API(status = API.Status.INTERNAL)
+public final class NoteCounter implements Observer {
+    /** The sources of metrics that exist only while a run is observed. */
+    private static final List<Source> OBSERVED = List.of(Source.EVENTS, Source.COMMITS, Source.LEADERS, Source.HOLDERS);
+
+    final ReplicaLag lag = new ReplicaLag();
+    final RoleOverlap leaders = RoleOverlap.ofLeaders();
+    final RoleOverlap holders = RoleOverlap.ofHolders();
+
     private final List<String> goals;
+    private final List<Source> sources;
     private final Map<String, Times> times = new LinkedHashMap<>();
-    /** Null if no threshold limits it. */
-    private final @Nullable ReplicaLag lag;
-    /** By measure that a threshold limits. */
-    private final Map<Measure, RoleOverlap> overlaps = new EnumMap<>(Measure.class);
 
     /** The virtual times at which an event was reported, in order. */
     private static final class Times {
@@ -41,100 +44,64 @@ final class NoteCounter implements Observer {
         }
     }
 
+    /** Creates a counter for all metrics. */
+    public NoteCounter() {
+        goals = List.of();
+        sources = OBSERVED;
+    }
+
+    /** Creates a counter that saves the time and memory for what no goal or threshold needs. */
     NoteCounter(List<String> goals, List<Threshold> thresholds) {
         this.goals = goals;
-        goals.forEach(goal -> times.put(goal, new Times()));
-        thresholds.stream()
-                .filter(threshold -> threshold.measure() == Measure.EVENT)
-                .forEach(threshold -> times.put(threshold.name(), new Times()));
-        lag = thresholds.stream().anyMatch(threshold -> threshold.measure() == Measure.REPLICA_LAG)
-                ? new ReplicaLag()
-                : null;
-        for (Threshold threshold : thresholds) {
-            if (threshold.measure() == Measure.SEVERAL_LEADERS) {
-                overlaps.put(threshold.measure(), RoleOverlap.ofLeaders());
-            } else if (threshold.measure() == Measure.SEVERAL_HOLDERS) {
-                overlaps.put(threshold.measure(), RoleOverlap.ofHolders());
-            }
-        }
+        sources = thresholds.stream()
+                .map(threshold -> threshold.measure().source())
+                .filter(OBSERVED::contains)
+                .toList();
     }
 
     boolean isEmpty() {
-        return times.isEmpty() && lag == null && overlaps.isEmpty();
+        return goals.isEmpty() && sources.isEmpty();
     }
 
     @Override
     public void note(NodeId node, String event, String field, long value, long at) {
-        Times reported = times.get(event);
-        if (reported != null) {
-            reported.add(at);
+        if (sources.contains(Source.EVENTS) || goals.contains(event)) {
+            times.computeIfAbsent(event, first -> new Times()).add(at);
         }
-        if (lag != null && (event.equals("member-added") || event.equals("member-removed"))) {
+        if (event.equals("member-added") || event.equals("member-removed")) {
             lag.membership(value, event.equals("member-added"), at);
         }
     }
 
     @Override
     public void state(NodeId node, String name, long value, long at) {
-        if (lag != null && name.equals("commit")) {
+        if (sources.contains(Source.COMMITS) && name.equals("commit")) {
             lag.committed(node, value, at);
         }
     }
 
     @Override
     public void role(NodeId node, String role, long at) {
-        if (lag != null) {
-            lag.role(node, role, at);
-        }
-        overlaps.values().forEach(overlap -> overlap.role(node, role, at));
+        lag.role(node, role, at);
+        leaders.role(node, role, at);
+        holders.role(node, role, at);
     }
 
     @Override
     public void down(NodeId node, long at) {
-        if (lag != null) {
-            lag.down(node, at);
-        }
-        overlaps.values().forEach(overlap -> overlap.down(node, at));
+        lag.down(node, at);
+        leaders.down(node, at);
+        holders.down(node, at);
     }
 
-    /** Returns the longest time by which a replica was behind; empty if it is not measured, or the system reports no commits. */
-    Optional<Long> replicaLag(long from, long until) {
-        return lag == null || lag.isEmpty() ? Optional.empty() : Optional.of(lag.longest(from, until));
+    /** Returns the names of the recorded events. */
+    public List<String> events() {
+        return List.copyOf(times.keySet());
     }
 
-    /** Returns the longest time with several leaders, or several holders of a lock, in nanoseconds; 0 if it is not measured. */
-    long overlap(Measure measure, long from, long until) {
-        RoleOverlap measured = overlaps.get(measure);
-        return measured == null ? 0 : measured.longest(from, until);
-    }
-
-    /** Returns whether a lag or an overlap was still growing at the end of the run. */
-    boolean isGrowing(Measure measure, long end) {
-        if (measure == Measure.REPLICA_LAG) {
-            return lag != null && lag.isStalled(end);
-        }
-        RoleOverlap measured = overlaps.get(measure);
-        return measured != null && measured.isOngoing();
-    }
-
-    /** Returns whether any node had the role whose overlaps are measured. */
-    boolean hadRole(Measure measure) {
-        RoleOverlap measured = overlaps.get(measure);
-        return measured != null && measured.hadRole();
-    }
-
-    /**
-     * Returns the number of events with a name, which must be one of those that are counted.
-     *
-     * @param from virtual nanoseconds
-     * @param until virtual nanoseconds, included
-     */
+    /** Returns how often an event occurred between two virtual times in nanoseconds, both included. */
     long count(String event, long from, long until) {
-        Times reported = times.get(event);
-        if (reported == null) {
-            throw new IllegalArgumentException(event + " is not counted");
-        }
-        return reported.between(from, until);
+        return times.getOrDefault(event, new Times()).between(from, until);
     }
 
     List<Goal> goals() {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -87,15 +88,12 @@ final class ReplicaLag {
                 : at - Math.max(replica.upSince, committedAt[(int) replica.commit]);
     }
 
-    boolean isEmpty() {
-        return committed == 0;
-    }
-
-    /** Returns the longest lag between two times, in nanoseconds; the run must have ended at the later one, or after it. */
-    long longest(long from, long until) {
-        return samples.stream()
+    /** Returns the longest lag between two times, in nanoseconds; empty without commits. The run must not have ended before the later time. */
+    Optional<Long> longest(long from, long until) {
+        long longest = samples.stream()
                 .mapToLong(sample -> Math.min(sample.at(), until) - Math.max(sample.at() - sample.lag(), from))
                 .reduce(Math.min(unfinished(until), until - from), Math::max);
+        return committed == 0 ? Optional.empty() : Optional.of(longest);
     }
 
     /** Returns whether a replica was unusually far behind at the end of the run. Healthy replicas are always slightly behind. */

@@ -81,7 +81,7 @@ record ReportFigures(
         }
         notices.addAll(capacity.notices());
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
-            cost(stage, measured).ifPresent(notices::add);
+            cost(scenario, stage, measured).ifPresent(notices::add);
         }
         // This latency is about operations, so it omits the skips of a job, which succeed only as requests.
         RequestLedger operations = requests.ledger()
@@ -105,10 +105,10 @@ record ReportFigures(
     }
 
     /** Returns the metrics by which the Fly.io challenges judge a solution; empty if there was no operation. */
-    private static Optional<String> cost(RunSetup stage, List<Operation> measured) {
+    private static Optional<String> cost(Scenario scenario, RunSetup stage, List<Operation> measured) {
         LatencyDistribution stable = LatencyDistribution.of(StableLatencies.of(measured, add -> true));
         Measure measure = Measure.MAELSTROM_MESSAGES;
-        return stage.messagesPerOperation(measure)
+        return RunMetrics.messagesPerOperation(measure, scenario, stage.simulation(), stage.cluster())
                 .map(messages -> measure.word() + " " + measure.unit().rounded(messages)
                         + (stable.count() == 0
                                 ? ""

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The metrics of a run's requests, or of some of them. Summaries, thresholds, comparisons and assessments all take their values from here. */
+/** The metrics of a run's requests, or of some of them.  */
 @API(status = INTERNAL)
 public final class RequestMetrics {
 
@@ -162,9 +162,14 @@ public final class RequestMetrics {
     }
 
     /** Returns whether the measured period ended during an outage, given the timeout of a request in nanoseconds. */
-    public boolean endsInOutage(long timeout) {
+    boolean endsInOutage(long timeout) {
         long unfinished = unfinishedOutage();
         return unfinished > timeout || isUnusuallyLong(unfinished);
+    }
+
+    /** Returns whether the end cut the longest outage short. A shorter final wait does not count while its requests can still succeed in time. */
+    boolean isOutageCutShort(long timeout) {
+        return endsInOutage(timeout) && unfinishedOutage() >= Math.min(timeout, longestOutage());
     }
 
     /** Returns the unrounded throughput, longest outage or percentage of requests; empty if there is nothing to measure. */

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.SystemSpec;
@@ -20,11 +19,7 @@ import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
-import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
-import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.metrics.Gauge;
-import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
@@ -40,14 +35,12 @@ import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.RetryLog;
 import dev.orrery.sim.workload.Workload;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -347,27 +340,6 @@ final class RunSetup {
 
     Simulation simulation() {
         return simulation;
-    }
-
-    /** Returns the value of one of the two metrics that count messages per operation. */
-    Optional<BigDecimal> messagesPerOperation(Measure measure) {
-        History history = simulation.history();
-        List<String> nodes = new ArrayList<>();
-        scenario.system().servers().forEach(server -> nodes.add(server.name()));
-        boolean isMaelstroms = measure == Measure.MAELSTROM_MESSAGES;
-        if (isMaelstroms) {
-            nodes.addAll(cluster.services().keySet());
-        }
-        return Measure.ratio(
-                simulation.messagesAmong(nodes),
-                1,
-                isMaelstroms ? history.size() : history.count(Operation.Outcome.OK));
-    }
-
-    /** Returns the number of acknowledged writes that are lost; empty if the system does not count them. */
-    static Optional<Long> writesLost(Simulation simulation) {
-        return Optional.ofNullable(simulation.metrics().gauges().get(new Metrics.Key(Measure.WRITES_LOST.word(), "")))
-                .map(Gauge::value);
     }
 
     Cluster cluster() {

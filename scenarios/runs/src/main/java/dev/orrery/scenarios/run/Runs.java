@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.ClientZones;
-import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StandingCheck;
@@ -43,7 +42,6 @@ import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.TraceExecutor;
 import dev.orrery.sim.trace.TraceHeader;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -243,18 +241,9 @@ public final class Runs {
         LoadBalance balance = needsBalance ? stage.cluster().balance() : null;
         List<Threshold> thresholds = new ArrayList<>();
         if (end == RunEnd.REACHED) {
-            ThresholdCheck limits = new ThresholdCheck(
-                    simulation.history(),
-                    requests,
-                    stage.notes(),
-                    measure -> measure == Measure.WRITES_LOST
-                            ? RunSetup.writesLost(simulation).map(BigDecimal::valueOf)
-                            : stage.messagesPerOperation(measure),
-                    balance,
-                    lock,
-                    scenario,
-                    simulation.now());
-            scenario.thresholds().forEach(threshold -> thresholds.add(limits.compare(threshold)));
+            RunMetrics metrics =
+                    new RunMetrics(scenario, simulation, stage.cluster(), requests, stage.notes(), balance, lock);
+            scenario.thresholds().forEach(limit -> thresholds.add(new ThresholdCheck(limit, metrics).result()));
         } else if (!scenario.thresholds().isEmpty()) {
             notices.add(RunResult.THRESHOLDS_SKIPPED);
         }

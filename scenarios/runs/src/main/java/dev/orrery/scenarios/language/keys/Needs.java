@@ -1,16 +1,13 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.sim.check.Check;
-import dev.orrery.sim.exhibit.JobRuns;
-import dev.orrery.sim.exhibit.Leadership;
-import dev.orrery.sim.exhibit.LockUsage;
-import dev.orrery.sim.history.History;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -39,58 +36,24 @@ record Needs(SystemSpec system, WorkloadSpec workload, Scope scope) {
         for (YamlNode.Entry entry : thresholds.entries()) {
             String name = entry.key().text();
             Measure.named(name)
-                    .ifPresent(measure ->
-                            warn(name, measure.isLatency() ? missingOperation(name) : unmetNeed(measure), entry.key()));
+                    .ifPresent(measure -> warn(
+                            name,
+                            measure.isLatency()
+                                    ? missingOperation(name)
+                                    : measure.unmetNeed(system, workload).orElse(null),
+                            entry.key()));
         }
     }
 
     private @Nullable String missingOperation(String metric) {
-        String f = ThresholdsForm.operation(metric);
+        String f = Metric.operationIn(metric);
         // Operations that cannot be planned may be sent regardless of the mix, as final reads are.
         boolean isOptional = workload.provider().plannable().stream()
                 .anyMatch(example -> example.f().equals(f));
-        return unless(
-                !isOptional
-                        || workload.mix().parts().getOrDefault(f, 0L) > 0
-                        || !workload.planned().isEmpty(),
-                f + " in the workload's mix");
-    }
-
-    private @Nullable String unmetNeed(Measure measure) {
-        List<String> roles = system.provider().roles();
-        return switch (measure) {
-            case WRITES_LOST ->
-                unless(reports(measure.word()), "a system that counts lost writes, such as primary-copy");
-            case REPLICA_LAG -> unless(reports(measure.word()), "a system with a replicated log, such as raft-kv");
-            case SEVERAL_LEADERS ->
-                unless(
-                        reports(measure.word()) && (roles.contains("leader") || roles.contains("primary")),
-                        "a system with a leader");
-            case SEVERAL_HOLDERS -> unless(roles.contains("holder"), "a lock, such as raft-lock");
-            case TAKEOVER, NEEDLESS_LOSSES ->
-                unless(
-                        lockUsage() instanceof Leadership,
-                        "the leader-election workload on a lock (for the failover of servers, use unavailable)");
-            case DUPLICATE_RUNS, MISSED_PERIODS -> unless(lockUsage() instanceof JobRuns, "the scheduled-job workload");
-            case UNAVAILABLE ->
-                unless(!(lockUsage() instanceof JobRuns), "continuous requests (for a job, use missed-periods)");
-            default ->
-                unless(
-                        !measure.isBalance() || reports("balance") || reports(measure.word()),
-                        "a system with a hash ring, such as dynamo-kv");
-        };
-    }
-
-    private @Nullable LockUsage lockUsage() {
-        return workload.provider().lockUsage(workload.options(), new History(), List.of(), 0);
-    }
-
-    private boolean reports(String metric) {
-        return system.provider().reports(metric, system.options());
-    }
-
-    private static @Nullable String unless(boolean isMet, String need) {
-        return isMet ? null : need;
+        boolean isSent = !isOptional
+                || workload.mix().parts().getOrDefault(f, 0L) > 0
+                || !workload.planned().isEmpty();
+        return isSent ? null : f + " in the workload's mix";
     }
 
     private void warn(String name, @Nullable String need, YamlNode place) {

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Measure.Unit;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.Threshold.Part;
 import dev.orrery.scenarios.document.JsonText;
@@ -13,19 +14,12 @@ import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
-import dev.orrery.sim.fault.Trigger.Comparison;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.system.SystemProvider.EventType;
-import dev.orrery.sim.time.Durations;
-import dev.orrery.sim.workload.Rate;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +28,7 @@ import org.jspecify.annotations.Nullable;
  * {@code thresholds: {op-latency.p99: "< 500ms", unavailable: "< 8s"}}. A key names a measure; its value is a comparison
  * and a limit in the unit of the measure, or a mapping that restricts it to some clients or to a time, or a list of these.
  */
-public final class ThresholdsForm implements Form<List<Threshold>> {
-
-    private static final String LATENCY = "-latency.";
-    private static final List<String> USUAL_PERCENTILES = List.of("p50", "p90", "p95", "p99", "p999");
-    private static final Pattern NUMBER = Pattern.compile("[0-9]{1,12}");
-    private static final Pattern BOUND = Pattern.compile("(<=|>=|<|>)\\s*(\\S+)");
-    private static final BigDecimal SECOND = BigDecimal.valueOf(1_000_000_000);
+final class ThresholdsForm implements Form<List<Threshold>> {
 
     /** A limit as it is written, and the part of the run to which it applies. */
     private record Restricted(String limit, Part part) {}
@@ -161,79 +149,12 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
         }
         if (restricted != null) {
             try {
-                thresholds.add(parse(name, measure, restricted));
+                Metric metric = ThresholdParser.metric(name, measure, restricted.part());
+                thresholds.add(ThresholdParser.parse(metric, restricted.limit()));
             } catch (IllegalArgumentException wrong) {
                 scope.problem(ProblemCode.NOT_A_THRESHOLD, value, String.valueOf(wrong.getMessage()));
             }
         }
-    }
-
-    /**
-     * Parses a limit such as {@code < 500ms} for a metric.
-     *
-     * @throws IllegalArgumentException if the limit is invalid
-     */
-    public static Threshold parse(String name, Measure measure, String limit) {
-        return parse(name, measure, new Restricted(limit, Part.WHOLE));
-    }
-
-    private static Threshold parse(String name, Measure measure, Restricted restricted) {
-        String text = restricted.limit();
-        Matcher bound = BOUND.matcher(text.strip());
-        if (!bound.matches()) {
-            throw new IllegalArgumentException("'" + text
-                    + "' is not a limit: write a comparison and a limit in quotes, such as"
-                    + " \"" + measure.unit().example() + "\"");
-        }
-        if ((measure == Measure.MESSAGES || measure == Measure.MAELSTROM_MESSAGES || measure.isBalance())
-                && !restricted.part().equals(Part.WHOLE)) {
-            throw new IllegalArgumentException(name + " is measured for the whole run: write only a limit, such as \""
-                    + (measure.isBalance() ? measure.unit().example() : "< 30") + "\"");
-        }
-        Comparison comparison = Comparisons.comparison(bound.group(1));
-        String limit = bound.group(2);
-        String f = measure.isLatency() ? operation(name) : Threshold.ALL_OPERATIONS;
-        // Results and expectations identify a failure by its name, and availability is also the name of a check.
-        String shown = measure.isShare() ? Measure.standardName(name) : name;
-        return new Threshold(shown, measure, f, comparison, limit(measure.unit(), limit), limit, restricted.part());
-    }
-
-    /** Returns the operation in the name of a latency. */
-    static String operation(String latency) {
-        String name = Measure.standardName(latency);
-        return name.substring(0, name.indexOf(LATENCY));
-    }
-
-    private static BigDecimal limit(Unit unit, String text) {
-        return switch (unit) {
-            case NANOSECONDS -> BigDecimal.valueOf(Durations.parse(text));
-            case PER_SECOND -> {
-                if (text.matches("[0-9]+\\.[0-9]+/s")) {
-                    yield new BigDecimal(text.replace(unit.suffix(), ""));
-                }
-                Rate rate = Rate.parse(text);
-                yield BigDecimal.valueOf(rate.count())
-                        .multiply(SECOND)
-                        .divide(BigDecimal.valueOf(rate.per()), MathContext.DECIMAL64);
-            }
-            case PERCENT -> {
-                String percent = Scalars.percent(text).toString();
-                yield new BigDecimal(percent.substring(0, percent.length() - 1));
-            }
-            case RATIO -> {
-                if (!text.matches(unit.pattern())) {
-                    throw new IllegalArgumentException(
-                            "'" + text + "' is not a multiple of the fair share, such as 1.25x");
-                }
-                yield new BigDecimal(text.replace(unit.suffix(), ""));
-            }
-            case COUNT -> {
-                if (!NUMBER.matcher(text).matches()) {
-                    throw new IllegalArgumentException("'" + text + "' is not a number of events, such as 1");
-                }
-                yield new BigDecimal(text);
-            }
-        };
     }
 
     private static @Nullable Measure measure(String name, Scope scope) {
@@ -242,7 +163,7 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
         }
         Measure measure = Measure.named(name).orElse(null);
         boolean isKnown =
-                measure == null || !measure.isLatency() || operations(scope).contains(operation(name));
+                measure == null || !measure.isLatency() || operations(scope).contains(Metric.operationIn(name));
         return isKnown ? measure : null;
     }
 
@@ -272,9 +193,10 @@ public final class ThresholdsForm implements Form<List<Threshold>> {
         measures.add(Threshold.ERROR_RATE);
         measures.addAll(events(scope));
         for (String operation : operations(scope)) {
-            USUAL_PERCENTILES.forEach(percentile -> measures.add(operation + LATENCY + percentile));
-            measures.add(operation + LATENCY + Measure.MAX.word());
-            measures.add(operation + LATENCY + Measure.MEAN.word());
+            Measure.LIMITED.stream()
+                    .filter(Measure::isLatency)
+                    .flatMap(measure -> Metric.usual(measure, operation, Part.WHOLE).stream())
+                    .forEach(metric -> measures.add(metric.name()));
         }
         return measures;
     }

@@ -1,0 +1,68 @@
+package dev.orrery.scenarios;
+
+import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.sim.request.LatencyDistribution;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * An entry of the catalogue, with the details that make it one number: {@code read-latency.p99 in zone a}.
+ *
+ * @param f for a latency: the operation, {@link Threshold#ALL_OPERATIONS} or {@link Threshold#STABLE}
+ */
+public record Metric(String name, Measure measure, String f, Part part) {
+    /** The part of a latency's name between the operation and the statistic. */
+    static final String LATENCY = "-latency.";
+
+    /** Returns a metric of the whole run. For a percentile, this is the p99. */
+    public static Metric of(Measure measure) {
+        return new Metric(measure.example(), measure, Threshold.ALL_OPERATIONS, Part.WHOLE);
+    }
+
+    /** Returns the metric that a threshold limits. */
+    public static Metric of(Threshold threshold) {
+        return new Metric(threshold.name(), threshold.measure(), threshold.f(), threshold.part());
+    }
+
+    /** Returns the number of times that a system reports an event in the whole run. */
+    public static Metric ofEvent(String event) {
+        return new Metric(event, Measure.EVENT, Threshold.ALL_OPERATIONS, Part.WHOLE);
+    }
+
+    /** Returns the usual metrics of a catalogue entry: three for a percentile, and otherwise one. */
+    public static List<Metric> usual(Measure measure, String f, Part part) {
+        return (measure == Measure.PERCENTILE ? Stream.of("p50", "p99", "p999") : Stream.of(measure.word()))
+                .map(word -> new Metric(measure.isLatency() ? f + LATENCY + word : word, measure, f, part))
+                .toList();
+    }
+
+    /** Returns the operation in the name of a latency. */
+    public static String operationIn(String latency) {
+        String name = Measure.standardName(latency);
+        return name.substring(0, name.indexOf(LATENCY));
+    }
+
+    /** Returns the name, followed by the measured part unless that is the whole run. */
+    public String label() {
+        return name + part;
+    }
+
+    BigDecimal quantile() {
+        return measure == Measure.MAX
+                ? BigDecimal.ONE
+                : new BigDecimal("0." + name.substring(name.lastIndexOf(".p") + 2));
+    }
+
+    /** Returns the value of a latency metric; empty if there are no latencies. */
+    public Optional<BigDecimal> statistic(LatencyDistribution latencies) {
+        if (latencies.count() == 0) {
+            return Optional.empty();
+        }
+        long nanos = measure == Measure.MEAN
+                ? latencies.mean()
+                : latencies.quantile(quantile().doubleValue());
+        return Optional.of(BigDecimal.valueOf(nanos));
+    }
+}

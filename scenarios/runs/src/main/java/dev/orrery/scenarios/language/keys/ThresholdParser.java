@@ -1,0 +1,92 @@
+package dev.orrery.scenarios.language.keys;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Measure.Unit;
+import dev.orrery.scenarios.Metric;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.sim.fault.Trigger.Comparison;
+import dev.orrery.sim.workload.Rate;
+import java.math.BigDecimal;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The parser of all limits, in scenarios and on the command line. It throws an {@link IllegalArgumentException} for an invalid limit. */
+public final class ThresholdParser {
+    private static final Pattern OPTION = Pattern.compile("\\s*(?:(.+):)?([^:<>]+?):?\\s*([<>][^<>]*)");
+    private static final Pattern BOUND = Pattern.compile("(<=|>=|<|>)\\s*(\\S+)");
+    private static final long SECOND = 1_000_000_000;
+
+    private ThresholdParser() {}
+
+    /**
+     * Parses an option such as {@code p99.9<500ms}, {@code failed<1%} or {@code GET /cart:p99<1s}.
+     *
+     * @param metrics finds a metric that the command supports by its name
+     * @return empty if the text does not start with such a metric and a comparison
+     */
+    public static Optional<Threshold> option(String text, Function<String, Optional<Measure>> metrics) {
+        Matcher option = OPTION.matcher(text);
+        if (!option.matches()) {
+            return Optional.empty();
+        }
+        // With its trailing zero, p10.0 would become p100.
+        String word = option.group(2).strip().replaceFirst("^(p\\d\\d)\\.(\\d*?)0*$", "$1$2");
+        String name = Measure.named("op-latency." + word).isPresent() ? "op-latency." + word : word;
+        String endpoint = option.group(1);
+        return metrics.apply(name)
+                .map(measure -> metric(name, measure, Part.WHOLE))
+                .map(all -> endpoint == null
+                        ? all
+                        : new Metric(endpoint + ":" + all.name(), all.measure(), endpoint, all.part()))
+                .map(metric -> parse(metric, option.group(3)));
+    }
+
+    static Metric metric(String name, Measure measure, Part part) {
+        String f = measure.isLatency() ? Metric.operationIn(name) : Threshold.ALL_OPERATIONS;
+        // Results and expectations identify a failure by its name, and availability is also the name of a check.
+        return new Metric(measure.isShare() ? Measure.standardName(name) : name, measure, f, part);
+    }
+
+    /** Parses a comparison and a limit, such as {@code < 500ms}. */
+    static Threshold parse(Metric metric, String text) {
+        Measure measure = metric.measure();
+        String example = "such as \"" + measure.unit().example() + "\"";
+        Matcher bound = BOUND.matcher(text.strip());
+        if (!bound.matches()) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a limit: write a comparison and a limit in quotes, " + example);
+        }
+        if ((measure.source() == Measure.Source.TRAFFIC || measure.isBalance())
+                && !metric.part().equals(Part.WHOLE)) {
+            throw new IllegalArgumentException(
+                    metric.name() + " is measured for the whole run: write only a limit, " + example);
+        }
+        Comparison comparison = Comparisons.comparison(bound.group(1));
+        String limit = bound.group(2);
+        return new Threshold(
+                metric.name(), measure, metric.f(), comparison, limit(measure, limit), limit, metric.part());
+    }
+
+    private static BigDecimal limit(Measure measure, String text) {
+        Unit unit = measure.unit();
+        String number = text.replace(unit.suffix(), "");
+        // Only a percentage of the requests has a maximum.
+        if (!measure.isShare() && text.matches(unit.pattern()) && number.matches("[0-9.]+")) {
+            return new BigDecimal(number);
+        }
+        return switch (unit) {
+            case NANOSECONDS -> unit.parse(text);
+            case PER_SECOND -> {
+                Rate rate = Rate.parse(text);
+                yield Measure.ratio(rate.count(), SECOND, rate.per()).orElseThrow();
+            }
+            case PERCENT -> unit.parse(Scalars.percent(text).toString());
+            case RATIO ->
+                throw new IllegalArgumentException("'" + text + "' is not a multiple of the fair share, such as 1.25x");
+            case COUNT -> throw new IllegalArgumentException("'" + text + "' is not a number of events, such as 1");
+        };
+    }
+}

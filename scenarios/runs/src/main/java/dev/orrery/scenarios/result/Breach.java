@@ -1,0 +1,30 @@
+package dev.orrery.scenarios.result;
+
+import dev.orrery.sim.time.Durations;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A check that failed in a run, or a threshold that it missed.
+ *
+ * @param name the name of the check or the metric
+ * @param title the words by which runs are counted, such as {@code linearizable failed}
+ * @param detail what happened in this run
+ */
+public record Breach(boolean isCheck, String name, String title, String detail) {
+    /** Returns the failed checks of a run, followed by its missed thresholds. */
+    public static List<Breach> in(RunResult result) {
+        Stream<Breach> checks = result.checks().stream()
+                .filter(check -> check.verdict() == Verdict.FAIL)
+                .map(check -> new Breach(true, check.name(), check.name() + " failed", check.brief()));
+        Stream<Breach> thresholds = result.thresholds().stream()
+                .filter(threshold -> threshold.verdict() == Verdict.FAIL)
+                .map(Breach::of);
+        return Stream.concat(checks, thresholds).toList();
+    }
+
+    private static Breach of(RunResult.Threshold missed) {
+        String detail = Durations.brief(missed.value(), missed.limit()) + ", not " + missed.limit();
+        return new Breach(false, missed.name(), missed.name() + " " + missed.limit() + " missed", detail);
+    }
+}

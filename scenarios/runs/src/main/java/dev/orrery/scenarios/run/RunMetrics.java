@@ -1,0 +1,158 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.exhibit.Leadership;
+import dev.orrery.sim.exhibit.LoadBalance;
+import dev.orrery.sim.exhibit.LockUsage;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.metrics.Gauge;
+import dev.orrery.sim.metrics.Metrics;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.Cluster;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/** The value of each metric in a finished run. Thresholds, comparisons and assessments all take their values from here. */
+@API(status = API.Status.INTERNAL)
+public final class RunMetrics {
+    final Scenario scenario;
+    final Simulation simulation;
+    final NoteCounter notes;
+    final @Nullable LoadBalance balance;
+    final @Nullable LockUsage lock;
+    private final Cluster cluster;
+    private final RequestMetrics requests;
+    private final Map<Part, RequestMetrics> parts = new LinkedHashMap<>();
+
+    RunMetrics(
+            Scenario scenario,
+            Simulation simulation,
+            Cluster cluster,
+            RequestMetrics requests,
+            NoteCounter notes,
+            @Nullable LoadBalance balance,
+            @Nullable LockUsage lock) {
+        this.scenario = scenario;
+        this.simulation = simulation;
+        this.cluster = cluster;
+        this.requests = requests;
+        this.notes = notes;
+        this.balance = balance;
+        this.lock = lock;
+    }
+
+    /** Returns what the scenario lacks to measure a metric; empty if it lacks nothing. */
+    public Optional<String> unmetNeed(Measure measure) {
+        return measure.unmetNeed(scenario.system(), scenario.workload());
+    }
+
+    /** Returns the unrounded value of a metric; empty if there is nothing to measure. */
+    public Optional<BigDecimal> value(Metric metric) {
+        Measure measure = metric.measure();
+        long from = from(metric);
+        long until = until(metric);
+        if (from > until) {
+            return Optional.empty();
+        }
+        return switch (measure.source()) {
+            case LATENCIES -> metric.statistic(latencies(metric));
+            case OUTCOMES, RESPONSES, OUTAGES -> requests(metric).value(measure);
+            case LOST_WRITES -> writesLost(simulation).map(BigDecimal::valueOf);
+            case COMMITS -> notes.lag.longest(from, until).map(BigDecimal::valueOf);
+            case LEADERS -> Optional.of(BigDecimal.valueOf(notes.leaders.longest(from, until)));
+            case HOLDERS -> Optional.of(BigDecimal.valueOf(notes.holders.longest(from, until)));
+            case ELECTION, JOB -> Optional.ofNullable(lock).flatMap(usage -> measure.of(usage, from, until));
+            case TRAFFIC -> messagesPerOperation(measure, scenario, simulation, cluster);
+            case RING -> Optional.ofNullable(balance).flatMap(measure::of);
+            case EVENTS -> Optional.of(BigDecimal.valueOf(notes.count(metric.name(), from, until)));
+            case VERDICTS -> Optional.empty();
+        };
+    }
+
+    /** Returns whether a value is only a lower bound, because the run ended while it was growing. */
+    public boolean isCutShort(Metric metric) {
+        boolean reachesEnd = until(metric) == simulation.now();
+        return switch (metric.measure()) {
+            case UNAVAILABLE ->
+                reachesEnd
+                        && requests(metric).isOutageCutShort(scenario.workload().timeout());
+            case REPLICA_LAG -> reachesEnd && notes.lag.isStalled(simulation.now());
+            case SEVERAL_LEADERS -> reachesEnd && notes.leaders.isOngoing();
+            case SEVERAL_HOLDERS -> reachesEnd && notes.holders.isOngoing();
+            case TAKEOVER ->
+                lock instanceof Leadership leaders
+                        && leaders.takeovers(from(metric), until(metric)).stream()
+                                .anyMatch(takeover -> takeover.successor() == null);
+            default -> false;
+        };
+    }
+
+    long from(Metric metric) {
+        return metric.part().from() < 0 ? scenario.warmUp() : metric.part().from();
+    }
+
+    long until(Metric metric) {
+        return Math.min(metric.part().until(), simulation.now());
+    }
+
+    /** Returns the requests that were due in the measured part of the run. */
+    RequestMetrics requests(Metric metric) {
+        return parts.computeIfAbsent(
+                metric.part(), part -> requests.inZone(part.zone()).between(from(metric), until(metric)));
+    }
+
+    /** Returns the requests that the latency of an operation covers. */
+    static List<Request> timed(RequestLedger ledger, String f) {
+        return f.equals(Threshold.ALL_OPERATIONS)
+                ? ledger.timed()
+                : ledger.timedByName().getOrDefault(f, List.of());
+    }
+
+    private LatencyDistribution latencies(Metric metric) {
+        RequestLedger ledger = requests(metric).ledger();
+        if (!metric.f().equals(Threshold.STABLE)) {
+            return LatencyDistribution.of(timed(ledger, metric.f()));
+        }
+        List<Operation> operations = ledger.sent().stream()
+                .map(request -> simulation.history().get(request.index()))
+                .toList();
+        return LatencyDistribution.of(StableLatencies.of(
+                operations, add -> add.intendedAt() >= from(metric) && add.intendedAt() <= until(metric)));
+    }
+
+    /** Returns the value of one of the two metrics that count messages per operation. */
+    static Optional<BigDecimal> messagesPerOperation(
+            Measure measure, Scenario scenario, Simulation simulation, Cluster cluster) {
+        History history = simulation.history();
+        List<String> nodes = new ArrayList<>();
+        scenario.system().servers().forEach(server -> nodes.add(server.name()));
+        boolean isMaelstroms = measure == Measure.MAELSTROM_MESSAGES;
+        if (isMaelstroms) {
+            nodes.addAll(cluster.services().keySet());
+        }
+        return Measure.ratio(
+                simulation.messagesAmong(nodes),
+                1,
+                isMaelstroms ? history.size() : history.count(Operation.Outcome.OK));
+    }
+
+    /** Returns the number of acknowledged writes that are lost; empty if the system does not count them. */
+    static Optional<Long> writesLost(Simulation simulation) {
+        return Optional.ofNullable(simulation.metrics().gauges().get(new Metrics.Key(Measure.WRITES_LOST.word(), "")))
+                .map(Gauge::value);
+    }
+}
