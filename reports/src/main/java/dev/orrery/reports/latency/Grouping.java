@@ -8,13 +8,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.IntToLongFunction;
 import java.util.function.IntUnaryOperator;
 
 /** The computation of the request ledger's metrics for groups of a table's requests. */
 final class Grouping {
     private final RequestTable table;
 
-    Grouping(RequestTable table) {
+    /** The nanoseconds of each request; negative if they are unknown. */
+    private final IntToLongFunction durations;
+
+    Grouping(RequestTable table, IntToLongFunction durations) {
+        this.durations = durations;
         this.table = table;
     }
 
@@ -61,17 +66,18 @@ final class Grouping {
                 case FAILED -> failed++;
                 default -> unknown++;
             }
-            busy += (double) Math.max(0, table.duration(request));
-            if (table.duration(request) >= 0) {
+            busy += (double) Math.max(0, durations.applyAsLong(request));
+            if (durations.applyAsLong(request) >= 0) {
                 withDuration++;
                 timedSuccesses += table.outcome(request) == Outcome.OK ? 1 : 0;
             }
         }
 
         void collect(int request) {
-            if (table.duration(request) >= 0) {
+            if (durations.applyAsLong(request) >= 0) {
                 marked = marked.length == 0 ? new long[withDuration] : marked;
-                marked[--withDuration] = 2 * table.duration(request) + (table.outcome(request) == Outcome.OK ? 1 : 0);
+                marked[--withDuration] =
+                        2 * durations.applyAsLong(request) + (table.outcome(request) == Outcome.OK ? 1 : 0);
             }
         }
 

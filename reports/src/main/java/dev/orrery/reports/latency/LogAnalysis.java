@@ -64,6 +64,11 @@ public final class LogAnalysis {
     final List<Threshold> thresholds;
     final Map<Threshold, BigDecimal> limitedLatencies = new LinkedHashMap<>();
 
+    /** The latency limits that the requests without a response would miss if they had waited longer. */
+    final List<Threshold> beyondTimeouts;
+
+    private final long inProgress;
+
     /**
      * A server's metrics.
      *
@@ -80,10 +85,14 @@ public final class LogAnalysis {
     /** Measures at least one request, including the metrics that some thresholds need. */
     public LogAnalysis(RequestTable table, List<Threshold> thresholds) {
         this.thresholds = List.copyOf(thresholds);
+        beyondTimeouts = thresholds.stream()
+                .filter(threshold -> Timeouts.mayMiss(threshold, table))
+                .toList();
+        inProgress = table.inProgress;
         sources = List.copyOf(table.sources);
         duplicates = FileOverlaps.in(table);
         timeline = new Timeline(table);
-        Grouping grouping = new Grouping(table);
+        Grouping grouping = new Grouping(table, table::duration);
         endpoints = grouping.by(List.copyOf(table.endpoints.keySet()), table::endpoint, this::measure).stream()
                 .sorted(Comparator.comparingLong(group -> -group.requests()))
                 .toList();
@@ -233,6 +242,9 @@ public final class LogAnalysis {
         List<String> notes = new ArrayList<>(duplicates);
         sources.forEach(source ->
                 source.notes().forEach(note -> notes.add(sources.size() > 1 ? source.name() + ": " + note : note)));
+        if (inProgress > 0) {
+            notes.add("omitted " + Format.count(inProgress, "request") + " in progress at the end");
+        }
         long quick = total.requests()
                 - total.timed()
                 - sources.stream()

@@ -4,13 +4,17 @@ import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.series.HistoryFaults;
+import dev.orrery.reports.series.HistoryPlots;
 import dev.orrery.reports.series.TimeWindows;
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -47,6 +51,18 @@ public record LogReport(
 
     /** Returns the report on one log. */
     public static LogReport of(LogAnalysis log) {
+        return of(log, new LogPlots(log).all());
+    }
+
+    /** Returns the report on a recorded history, whose charts also show its faults. */
+    public static LogReport of(String name, TimedHistory recorded, List<Threshold> thresholds) {
+        RequestTable table = new RequestTable();
+        table.read(name, recorded);
+        HistoryPlots plots = HistoryPlots.of(recorded.history(), HistoryFaults.frame(recorded.history()));
+        return of(new LogAnalysis(table, thresholds), plots.all());
+    }
+
+    private static LogReport of(LogAnalysis log, List<Plot> plots) {
         List<String> findings = new LogFindings(log).all();
         List<RunResult.Threshold> thresholds = log.thresholds.stream()
                 .map(threshold -> LogThresholds.check(threshold, log))
@@ -57,7 +73,7 @@ public record LogReport(
                 thresholds,
                 facts(log),
                 rows -> new LogTables(log, rows).all(),
-                new LogPlots(log).all(),
+                plots,
                 log.sources,
                 log.notes(),
                 () -> toJson(log, findings, thresholds));

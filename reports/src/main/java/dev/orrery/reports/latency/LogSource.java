@@ -1,11 +1,15 @@
 package dev.orrery.reports.latency;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.log.LogField;
 import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.sim.history.ControlCharacters;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Operation;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +63,7 @@ public record LogSource(
             notes.add(
                     "found no status, so requests without an error count as successful; to name the field, add --log-format status=NAME");
         }
-        if (!log.ignoredFields().isEmpty()) {
-            notes.add("ignored fields: " + Format.brief(String.join(", ", log.ignoredFields()), 300));
-        }
+        addIgnored(notes, log.ignoredFields());
         return new LogSource(
                 ControlCharacters.escape(name),
                 log.description(),
@@ -77,5 +79,45 @@ public record LogSource(
                 log.durationDoubt(),
                 log.clock().hasCoarseDurations(),
                 notes);
+    }
+
+    static LogSource of(String name, TimedHistory recorded) {
+        History history = recorded.history();
+        List<String> notes = new ArrayList<>();
+        notes.add(
+                "a history has no deadlines, warm-up or unsent requests, so each sent operation counts with its own outcome");
+        Optional.ofNullable(history.reading()).ifPresent(reading -> addIgnored(notes, reading.ignored()));
+        long zeros = history.operations().stream()
+                .filter(operation -> operation.completedAt() == operation.intendedAt())
+                .count();
+        if (zeros > 0) {
+            notes.add(
+                    Format.count(zeros, "operation")
+                            + " took less than one tick of the clock; the charts show a latency of 0 at the lower end of the axis");
+        }
+        boolean isCoarse = history.operations().stream()
+                .allMatch(operation -> operation.completedAt() == Operation.NEVER
+                        || (operation.completedAt() - operation.intendedAt()) % Timeline.SECOND == 0);
+        return new LogSource(
+                ControlCharacters.escape(name),
+                recorded.format().text(),
+                ControlCharacters.escape(recorded.timestamps()),
+                /* hasDates= */ false,
+                /* zone= */ null,
+                /* resolution= */ 1,
+                /* hasAllFailures= */ true,
+                /* omitsTimeouts= */ false,
+                /* dropped= */ 0,
+                /* unreadable= */ 0,
+                /* withoutDuration= */ 0,
+                /* durationDoubt= */ null,
+                isCoarse,
+                notes);
+    }
+
+    private static void addIgnored(List<String> notes, Collection<String> fields) {
+        if (!fields.isEmpty()) {
+            notes.add("ignored fields: " + ControlCharacters.escape(Format.brief(String.join(", ", fields), 300)));
+        }
     }
 }

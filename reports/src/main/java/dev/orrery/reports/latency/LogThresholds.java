@@ -98,6 +98,8 @@ public final class LogThresholds {
                 return "no request succeeded";
             } else if (untimed > tolerated) {
                 return "the log has no duration for " + Format.count(untimed, "request");
+            } else if (log.beyondTimeouts.contains(threshold)) {
+                return "depends on requests that may have timed out before they reached the limit";
             }
             return log.sources.stream()
                     .map(LogSource::durationDoubt)
@@ -108,21 +110,28 @@ public final class LogThresholds {
         if (measure == Measure.THROUGHPUT && log.total.requests() < LogFindings.MIN_REQUESTS) {
             return "a rate needs at least " + LogFindings.MIN_REQUESTS + " requests";
         }
-        if (measure == Measure.FAILED && !threshold.holds(unsuccessful(counts))) {
-            return "depends on " + Format.count(counts.unknown(), "request") + " with an unknown outcome";
+        return measure.isShare() ? doubtAboutShare(threshold, counts, log) : null;
+    }
+
+    private static @Nullable String doubtAboutShare(Threshold threshold, RequestCounts counts, LogAnalysis log) {
+        // The outcome info states that the effect is unknown, as in a run. Any other unknown request may have failed.
+        long stated = log.errors.stream()
+                .filter(error -> error.status().equals("info"))
+                .filter(error ->
+                        List.of(Threshold.ALL_OPERATIONS, error.endpoint()).contains(threshold.f()))
+                .mapToLong(LogAnalysis.ErrorCount::requests)
+                .sum();
+        long unclear = threshold.measure() == Measure.FAILED ? Math.max(0, counts.unknown() - stated) : 0;
+        RequestCounts worst = counts.plus(new RequestCounts(0, 0, unclear, -unclear, 0, 0, 0));
+        if (!holds(threshold, worst)) {
+            return "depends on " + Format.count(unclear, "request") + " with an unknown outcome";
         }
         // The total includes the dropped iterations, but the log does not say which endpoints they would have called.
         long dropped = log.total.counts().neverSent() - counts.neverSent();
-        RequestCounts worst = counts.plus(new RequestCounts(0, 0, 0, 0, dropped, 0, 0));
-        if (measure.isShare()
-                && dropped > 0
-                && !threshold.holds(
-                        measure == Measure.FAILED
-                                ? unsuccessful(worst)
-                                : threshold.convert(measure.of(worst).orElseThrow()))) {
+        if (!holds(threshold, worst.plus(new RequestCounts(0, 0, 0, 0, dropped, 0, 0)))) {
             return "depends on " + Format.count(dropped, "dropped iteration") + " with an unknown endpoint";
         }
-        return measure.isShare() && !log.hasAllFailures() ? "the log may not show every failure; see the notes" : null;
+        return log.hasAllFailures() ? null : "the log may not show every failure; see the notes";
     }
 
     /** Returns how many requests may be missing: at most a tenth of those that the limit allows to be slow or to fail. */
@@ -140,9 +149,8 @@ public final class LogThresholds {
                 allowed.multiply(BigDecimal.valueOf(due)).longValue() / 10);
     }
 
-    /** Returns the percentage of requests that are not known to have succeeded. */
-    private static BigDecimal unsuccessful(RequestCounts counts) {
-        return Measure.ratio(counts.due() - counts.ok(), 100, counts.due()).orElseThrow();
+    private static boolean holds(Threshold threshold, RequestCounts counts) {
+        return threshold.holds(threshold.convert(threshold.measure().of(counts).orElseThrow()));
     }
 
     private static RunResult.Threshold result(Threshold threshold, String value, Verdict verdict) {

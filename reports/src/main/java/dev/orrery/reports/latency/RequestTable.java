@@ -3,21 +3,28 @@ package dev.orrery.reports.latency;
 import static dev.orrery.scenarios.log.LoggedRequest.UNKNOWN;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogField;
 import dev.orrery.scenarios.log.LoggedRequest;
 import dev.orrery.scenarios.log.Memo;
 import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The requests of one or more log files, in 21 bytes each, so that ten million requests have exact percentiles. */
 public final class RequestTable {
@@ -28,6 +35,7 @@ public final class RequestTable {
 
     private static final int MAX_NAME_LENGTH = 500;
     private static final Server OTHER_SERVER = new Server("", OTHER, false);
+    private static final Pattern RESPONSE = Pattern.compile("[1-9]\\d\\d|gRPC");
     private static final int BLOCK = 1 << 14;
     private static final Outcome[] OUTCOMES = Outcome.values();
 
@@ -78,6 +86,15 @@ public final class RequestTable {
 
     final List<LogSource> sources = new ArrayList<>();
     final List<FileOverlaps.Range> files = new ArrayList<>();
+    /** The unsuccessful requests without an HTTP or gRPC status. Their clients may have stopped waiting. */
+    final BitSet unanswered = new BitSet();
+
+    /** The number of requests that are omitted, because they were making normal progress at the end of their file. */
+    long inProgress;
+
+    /** The requests of the current file that never ended. */
+    private final List<LoggedRequest> open = new ArrayList<>();
+
     private final Memo<String> endpointOf = new Memo<>(label -> Format.brief(Endpoints.of(label), MAX_NAME_LENGTH));
     private Block[] blocks = {};
     private int size;
@@ -108,7 +125,7 @@ public final class RequestTable {
             if (request.start() == UNKNOWN) {
                 withoutStart++;
             } else {
-                withoutDuration += request.duration() == UNKNOWN ? 1 : 0;
+                withoutDuration += request.duration() == UNKNOWN && request.outcome() != Outcome.IN_PROGRESS ? 1 : 0;
                 add(request, request.start() + correction);
             }
         }
@@ -120,11 +137,55 @@ public final class RequestTable {
                                     .map(warning -> "; " + warning)
                                     .collect(Collectors.joining()) + ". If it has another format, use --log-format");
         }
-        sources.add(LogSource.of(name, log, withoutStart, withoutDuration));
-        files.add(new FileOverlaps.Range(sources.get(sources.size() - 1).name(), before, size));
+        endFile(LogSource.of(name, log, withoutStart, withoutDuration), before);
+    }
+
+    /** Adds the operations of a history, as the rows that its CSV export would have. */
+    void read(String name, TimedHistory recorded) {
+        int before = size;
+        for (Operation operation : recorded.history().operations()) {
+            add(LoggedRequest.of(operation), operation.intendedAt());
+        }
+        last = Math.max(last, recorded.history().lastAt());
+        endFile(LogSource.of(name, recorded), before);
+    }
+
+    /** Adds the requests that were stalled at the end of a file, with the time that they had waited. */
+    private void endFile(LogSource source, int before) {
+        long usual = open.isEmpty() ? 0 : usualWait(Outages.MIN_MEDIANS);
+        for (LoggedRequest request : open) {
+            long waited = last - request.start();
+            if (waited > usual) {
+                store(request, request.start(), waited);
+            } else {
+                inProgress++;
+            }
+        }
+        open.clear();
+        sources.add(source);
+        files.add(new FileOverlaps.Range(source.name(), before, size));
+    }
+
+    /** Returns the nanoseconds above which a request is slower than every success, or noticeably slower than some multiple of their median. */
+    long usualWait(long medians) {
+        LatencyDistribution successes = LatencyDistribution.of(IntStream.range(0, size)
+                .filter(request -> outcome(request) == Outcome.OK && duration(request) >= 0)
+                .mapToLong(this::duration));
+        return successes.count() == 0
+                ? 0
+                : Math.min(successes.max(), Math.max(Outages.MIN_NANOS, medians * successes.median()));
     }
 
     private void add(LoggedRequest request, long start) {
+        last = Math.max(last, start + Math.max(0, request.duration()));
+        if (request.outcome() == Outcome.IN_PROGRESS && request.duration() == UNKNOWN) {
+            open.add(request);
+        } else {
+            store(request, start, request.duration());
+        }
+    }
+
+    private void store(LoggedRequest request, long start, long duration) {
         int at = size++ % BLOCK;
         if (at == 0) {
             blocks = Arrays.copyOf(blocks, blocks.length + 1);
@@ -133,13 +194,13 @@ public final class RequestTable {
         Block block = blocks[blocks.length - 1];
         String endpoint = endpointOf.of(request.label());
         block.starts[at] = start;
-        block.durations[at] = request.duration();
+        block.durations[at] = duration;
         block.endpoints[at] = number(endpoints, endpoint, OTHER);
         block.servers[at] = number(servers, Server.of(request), OTHER_SERVER);
         block.outcomes[at] = (byte) Arrays.binarySearch(OUTCOMES, request.outcome());
         first = Math.min(first, start);
-        last = Math.max(last, start + Math.max(0, request.duration()));
         if (request.outcome() != Outcome.OK) {
+            unanswered.set(size - 1, !RESPONSE.matcher(request.status()).lookingAt());
             ErrorKind kind = new ErrorKind(endpoint, request.status());
             errors.merge(
                     errors.size() < MAX_NAMES || errors.containsKey(kind) ? kind : new ErrorKind(OTHER, ""),

@@ -86,7 +86,7 @@ final class BalanceCommand extends Subcommand {
             paramLabel = "LIMIT",
             description =
                     "Exit with 1 if max/mean of requests exceeds this number, such as 1.25. Other limits: keys=1.1,"
-                            + " bytes=1.5, replicas=1.2, moved=10%%. Can be repeated.")
+                            + " bytes=1.5, replicas=1.2, moved=10%%, 'requests<1.25'. Can be repeated.")
     private List<String> thresholds = new ArrayList<>();
 
     @Option(names = "--no-ranking", description = "Measure only your algorithm, which is faster.")

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.Report;
-import dev.orrery.reports.latency.HistoryReport;
 import dev.orrery.reports.latency.LogAnalysis;
 import dev.orrery.reports.latency.LogReport;
 import dev.orrery.reports.latency.LogThresholds;
@@ -49,8 +48,7 @@ import picocli.CommandLine.Parameters;
             "For a request log, reports the rate, latency and errors over time, by endpoint and by server. It reads"
                     + " nginx, ingress-nginx, Apache, HAProxy, AWS ALB, Envoy, Caddy, k6, JMeter, vegeta, hey, and CSV"
                     + " or JSON with named fields.",
-            "For a history with timestamps, in any format that `orrery check` reads, prints the latency percentiles"
-                    + " and draws the latency and throughput charts.",
+            "For a history with timestamps, in any format that `orrery check` reads, writes the same report.",
             "For a directory with many runs, sweeps and studies, writes index.html, which lists and compares them."
         },
         exitCodeList = {
@@ -105,16 +103,16 @@ final class ReportCommand extends Subcommand {
     @Option(
             names = "--threshold",
             paramLabel = "LIMIT",
-            description = "For a log: exit with 1 unless a limit is met, such as 'p99<500ms', 'failed<1%%',"
+            description = "For a log or history: exit with 1 unless a limit is met, such as 'p99<500ms', 'failed<1%%',"
                     + " 'throughput>100/s' or 'GET /cart:p95<1s'. Can be repeated.")
     private List<String> thresholds = new ArrayList<>();
 
-    @Option(names = "--json", description = "For a log: print the report as JSON instead of text.")
+    @Option(names = "--json", description = "For a log or history: print the report as JSON instead of text.")
     private boolean json;
 
     @Option(
             names = "--no-charts",
-            description = "For a log: do not write chart files. The HTML report still contains the charts.")
+            description = "For a log or history: do not write chart files. The HTML report still contains the charts.")
     private boolean noCharts;
 
     @Mixin
@@ -127,7 +125,7 @@ final class ReportCommand extends Subcommand {
             throw new UsageException("the file or directory " + first + " does not exist");
         }
         if (Files.isDirectory(first) && !HistorySource.isStore(first)) {
-            rejectLogOptions("a directory of runs");
+            rejectOptions("a directory of runs", "--log-format", "--threshold", "--json", "--no-charts", "--quiet");
             open.show(reportRuns(first));
             return ExitCode.OK;
         }
@@ -136,32 +134,14 @@ final class ReportCommand extends Subcommand {
         CommandOutput output = outputOptions.of(json);
         Path target = directory != null ? directory : Path.of("runs", "history", LogFile.directoryName(words.get(0)));
         Draft.check(target, OutputKind.LATENCY, RunFolder.REPORT);
+        List<Threshold> limits = limits();
+        LogReport report;
         try (LogFile file = new LogFile(words.get(0), options, output)) {
             // These history formats are also the released names for logs in CSV, JSON and EDN.
-            if ((format == null || format.matches("events-csv|elle-json|jepsen-edn")) && file.isLog()) {
-                return reportLogs(file, options, target, output);
-            }
-            open.show(reportHistory(file.pipedContent(), options.timeUnit(), target));
-            return ExitCode.OK;
+            report = (format == null || format.matches("events-csv|elle-json|jepsen-edn")) && file.isLog()
+                    ? reportLogs(file, options, limits, output)
+                    : reportHistory(file.pipedContent(), options.timeUnit(), limits);
         }
-    }
-
-    private int reportLogs(LogFile first, LogOptions options, Path target, CommandOutput output)
-            throws FolderException, UnreadableFileException {
-        List<Threshold> limits;
-        try {
-            limits = thresholds.stream().map(LogThresholds::parse).toList();
-        } catch (IllegalArgumentException invalid) {
-            throw new UsageException(invalid);
-        }
-        RequestTable table = new RequestTable();
-        first.readInto(table);
-        for (String word : words.subList(1, words.size())) {
-            try (LogFile file = new LogFile(word, options, output)) {
-                file.readInto(table);
-            }
-        }
-        LogReport report = LogReport.of(new LogAnalysis(table, limits));
         Path page = report.write(target, typedCommand(), !noCharts);
         LogSummary.print(report, page, output);
         if (output.isDetailed() && !noCharts) {
@@ -169,6 +149,26 @@ final class ReportCommand extends Subcommand {
         }
         open.show(page);
         return ExitCode.of(report.verdict());
+    }
+
+    private List<Threshold> limits() {
+        try {
+            return thresholds.stream().map(LogThresholds::parse).toList();
+        } catch (IllegalArgumentException invalid) {
+            throw new UsageException(invalid);
+        }
+    }
+
+    private LogReport reportLogs(LogFile first, LogOptions options, List<Threshold> limits, CommandOutput output)
+            throws FolderException, UnreadableFileException {
+        RequestTable table = new RequestTable();
+        first.readInto(table);
+        for (String word : words.subList(1, words.size())) {
+            try (LogFile file = new LogFile(word, options, output)) {
+                file.readInto(table);
+            }
+        }
+        return LogReport.of(new LogAnalysis(table, limits));
     }
 
     private void rejectDuplicates() throws FolderException {
@@ -186,16 +186,15 @@ final class ReportCommand extends Subcommand {
         }
     }
 
-    private void rejectLogOptions(String input) {
-        for (String option : List.of("--log-format", "--threshold", "--json", "--no-charts", "--quiet")) {
+    private void rejectOptions(String input, String... options) {
+        for (String option : options) {
             if (isGiven(option)) {
-                throw new UsageException(
-                        option + " applies only to a request log, but " + words.get(0) + " is " + input);
+                throw new UsageException(option + " does not apply to " + words.get(0) + ", which is " + input);
             }
         }
     }
 
-    private Path reportHistory(@Nullable InputStream piped, @Nullable LatencyUnit unit, Path target)
+    private LogReport reportHistory(@Nullable InputStream piped, @Nullable LatencyUnit unit, List<Threshold> limits)
             throws FolderException, UnreadableFileException {
         HistorySource argument = new HistorySource(words, format);
         TimedHistory history;
@@ -206,13 +205,8 @@ final class ReportCommand extends Subcommand {
                     "cannot report the latencies of " + argument.name() + ": " + unusable.getMessage(), unusable);
         }
 
-        rejectLogOptions("a history");
-        HistoryReport report = new HistoryReport(argument.name(), history);
-        Path page = report.write(target, typedCommand());
-        report.summary().forEach(out()::println);
-        out().println(TextLayout.field("report", page.toString()));
-        out().println(TextLayout.field("charts", target.resolve(Report.CHARTS).toString()));
-        return page;
+        rejectOptions("a history", "--log-format");
+        return LogReport.of(argument.name(), history, limits);
     }
 
     private Path reportRuns(Path run) throws RunFolderException, FolderException {

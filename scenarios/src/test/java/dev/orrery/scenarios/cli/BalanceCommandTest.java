@@ -378,4 +378,19 @@ final class BalanceCommandTest {
                 .map(field -> object.get(field).asString())
                 .collect(Collectors.joining(" "));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "requests<1.51, 0",
+        "requests<1.5, 1",
+        "requests<=1.5x, 0",
+        "balance.requests<1.25, 1",
+        "moved-keys<150%, 0",
+        "requests>1.5, 2",
+        "a:requests<2, 2"
+    })
+    void limitHasTheSpellingOfScenarios(String threshold, int exitCode) throws IOException {
+        Outcome outcome = balance(TABLE, REDIS + " --no-ranking --no-charts --threshold " + threshold);
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
 }

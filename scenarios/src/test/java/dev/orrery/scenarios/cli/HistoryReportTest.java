@@ -37,11 +37,11 @@ final class HistoryReportTest {
 
         Outcome outcome = report("op,type,process,time_ms/" + rows + "read,invoke,1,30000/read,fail,1,30900");
 
-        assertTrue(outcome.out().contains("100 ok  1 failed"), outcome::toString);
-        assertTrue(outcome.out().contains("100  50ms  90ms  99ms  100ms  100ms  50.5ms"), outcome::out);
+        assertTrue(outcome.out().contains("100 ok, 1 failed"), outcome::toString);
+        assertTrue(outcome.out().contains("51ms  91ms  100ms  900ms  58.9ms"), outcome::out);
         assertTrue(
                 Files.readAllLines(folder.resolve("out/charts/percentiles.csv")).contains("read,50,50"));
-        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("median 50ms, p99 99ms"));
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("p50 51ms, p99.9 900ms"));
         PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         assertTrue(Files.exists(folder.resolve("out/charts/latency.png")));
     }
@@ -60,8 +60,8 @@ final class HistoryReportTest {
     void givenUnitAppliesAndTimeStartsWithTheHistory(String lines, String unit) throws IOException {
         Outcome outcome = report(lines, "--time-unit", unit);
 
-        assertTrue(outcome.out().contains("1 operation in 8ms"), outcome::toString);
-        assertTrue(outcome.out().contains("1  8ms  8ms"), outcome::out);
+        assertTrue(outcome.out().contains("period      8ms"), outcome::toString);
+        assertTrue(outcome.out().contains("0  8ms  8ms"), outcome::out);
     }
 
     @ParameterizedTest
@@ -101,9 +101,9 @@ final class HistoryReportTest {
         Outcome outcome =
                 report("op,<b>,type,process,time_ms/read,5,invoke,0,1/read,5,ok,0,1", "--format", "events-csv");
 
-        assertTrue(outcome.out().contains("ignored     <b>"), outcome::toString);
+        assertTrue(outcome.out().contains("ignored fields: <b>"), outcome::toString);
         assertTrue(outcome.out().contains("1 operation took less than one tick of the clock"), outcome::out);
-        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("Ignored fields: &lt;b"));
+        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("ignored fields: &lt;b"));
     }
 
     @Test
@@ -120,7 +120,7 @@ final class HistoryReportTest {
                 "--out",
                 folder.resolve("out").toString());
 
-        assertTrue(outcome.out().contains("1  3ms  3ms"), outcome::toString);
+        assertTrue(outcome.out().contains("0  3ms  3ms"), outcome::toString);
     }
 
     private Outcome report(String lines, String... options) throws IOException {

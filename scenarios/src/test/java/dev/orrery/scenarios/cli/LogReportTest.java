@@ -73,7 +73,8 @@ final class LogReportTest {
         "--threshold=p99<8ms, 1",
         "--threshold=failed<1%, 3",
         "--threshold=p99<9, 2",
-        "--threshold=p100<9ms, 2",
+        "--threshold=p100<9ms, 0",
+        "--threshold=p1<9ms, 2",
         "--threshold=takeover<1s, 2",
         "--time-unit=s, 2"
     })
@@ -139,7 +140,7 @@ final class LogReportTest {
     @Test
     void historyDoesNotIgnoreAThreshold() throws IOException {
         assertEquals(
-                2,
+                1,
                 run("report", file("a", "time_ms,type,process,f/0,invoke,0,read/8,ok,0,read"), "--threshold=p99<1ms")
                         .exitCode());
     }

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * do not matter, and the name of a time may end with its unit, as in {@code start_ms}.
  */
 public enum LogField {
-    START("start begin starttime begintime startedat call invoke invoked invocation calltime invoketime invokedat"),
+    START(
+            "intended start begin starttime begintime startedat call invoke invoked invocation calltime invoketime invokedat"),
     END("end finish endtime finishtime endedat completedat complete completed completetime return returntime"),
     /** A timestamp that the dialect defines as the start or the end. */
     TIME("msec timeiso8601 timelocal timestamp ts time t at clock datetime date monotonic"),

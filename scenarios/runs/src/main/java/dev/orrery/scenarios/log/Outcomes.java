@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The outcomes that the statuses and flags of logs stand for. */
 final class Outcomes {
-    private static final Pattern NO_ERROR = Pattern.compile("(?i)0(\\.0)?|-|false|no?|none|null|nan|n/?a");
+    private static final Pattern NO_ERROR = Pattern.compile("(?i)0(\\.0)?|-|false|no?|none|null|nan|n/?a|<?nil>?");
 
     private Outcomes() {}
 
@@ -17,6 +17,7 @@ final class Outcomes {
             case "ok", "true", "pass", "passed", "done", "success", "succeeded", "complete", "completed" -> Outcome.OK;
             case "fail", "false", "failed", "failure", "error", "err", "ko" -> Outcome.FAILED;
             case "info", "unknown", "timeout" -> Outcome.UNKNOWN;
+            case "open" -> Outcome.IN_PROGRESS;
             default -> null;
         };
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** The parser of all limits, in scenarios and on the command line. It throws an {@link IllegalArgumentException} for an invalid limit. */
 public final class ThresholdParser {
-    private static final Pattern OPTION = Pattern.compile("\\s*(?:(.+):)?([^:<>]+?):?\\s*([<>][^<>]*)");
+    private static final Pattern OPTION = Pattern.compile("\\s*(?:(.+):)?\\s*([^:<>\\s]+)\\s*:?\\s*([<>][^<>]*)");
     private static final Pattern BOUND = Pattern.compile("(<=|>=|<|>)\\s*(\\S+)");
     private static final long SECOND = 1_000_000_000;
 
@@ -33,7 +33,7 @@ public final class ThresholdParser {
             return Optional.empty();
         }
         // With its trailing zero, p10.0 would become p100.
-        String word = option.group(2).strip().replaceFirst("^(p\\d\\d)\\.(\\d*?)0*$", "$1$2");
+        String word = option.group(2).replaceFirst("^(p\\d\\d)\\.(\\d*?)0*$", "$1$2");
         String name = Measure.named("op-latency." + word).isPresent() ? "op-latency." + word : word;
         String endpoint = option.group(1);
         return metrics.apply(name)

@@ -1,0 +1,83 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.sim.request.Request.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntToLongFunction;
+
+/** The requests of a log that waited long and got no response. As in a run, their durations are only lower bounds. */
+final class Timeouts {
+    /** A duration in nanoseconds that exceeds every limit. */
+    private static final long ENDLESS = Long.MAX_VALUE / 4;
+
+    private final RequestTable table;
+    private final long usualWait;
+
+    private Timeouts(RequestTable table) {
+        this.table = table;
+        usualWait = table.usualWait(2);
+    }
+
+    /** Returns whether a latency would miss its upper limit if these requests had waited longer. */
+    static boolean mayMiss(Threshold threshold, RequestTable table) {
+        return threshold.measure().isLatency()
+                && threshold.isUpperLimit()
+                && !table.unanswered.isEmpty()
+                && new Timeouts(table).mayMiss(threshold);
+    }
+
+    private boolean mayMiss(Threshold threshold) {
+        // One endless request would decide every mean, so it waits only until its endpoint succeeds again.
+        IntToLongFunction longer = threshold.measure() == Measure.MEAN ? untilNextSuccess() : request -> ENDLESS;
+        boolean isOfAll = threshold.f().equals(Threshold.ALL_OPERATIONS);
+        List<String> names = isOfAll ? List.of(threshold.f()) : List.copyOf(table.endpoints.keySet());
+        List<String> missed = new ArrayList<>();
+        Grouping grouping = new Grouping(
+                table, request -> timedOut(request) ? longer.applyAsLong(request) : table.duration(request));
+        grouping.by(names, isOfAll ? request -> 0 : table::endpoint, (name, latencies) -> {
+            if (!threshold.statistic(latencies).map(threshold::holds).orElse(true)) {
+                missed.add(name);
+            }
+        });
+        return missed.contains(threshold.f());
+    }
+
+    private boolean timedOut(int request) {
+        return table.unanswered.get(request) && table.duration(request) > usualWait;
+    }
+
+    /** Keeps only the first success after each timeout, because a log may have millions of successes. */
+    private IntToLongFunction untilNextSuccess() {
+        Map<Integer, NavigableSet<Long>> timeouts = new TreeMap<>();
+        Map<Integer, NavigableSet<Long>> successes = new TreeMap<>();
+        table.unanswered.stream()
+                .filter(this::timedOut)
+                .forEach(request -> times(timeouts, request).add(end(request)));
+        table.forEach(request -> {
+            Long timeout = table.outcome(request) == Outcome.OK
+                    ? times(timeouts, request).floor(end(request))
+                    : null;
+            if (timeout != null
+                    && times(successes, request).subSet(timeout, end(request)).isEmpty()) {
+                times(successes, request).add(end(request));
+            }
+        });
+        return request -> Objects.requireNonNullElse(times(successes, request).ceiling(end(request)), table.last())
+                - table.start(request);
+    }
+
+    private NavigableSet<Long> times(Map<Integer, NavigableSet<Long>> byEndpoint, int request) {
+        return byEndpoint.computeIfAbsent(table.endpoint(request), endpoint -> new TreeSet<>());
+    }
+
+    private long end(int request) {
+        return table.start(request) + Math.max(0, table.duration(request));
+    }
+}

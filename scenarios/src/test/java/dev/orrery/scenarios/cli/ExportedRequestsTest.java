@@ -1,0 +1,104 @@
+package dev.orrery.scenarios.cli;
+
+import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.scenarios.brittle.Brittle;
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.random.Seed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The reports on the exports of generated runs. These runs have no warm-up and no backlog, which an export would not show. */
+final class ExportedRequestsTest {
+    private static final List<String> LIMITS = List.of(
+            "op-latency.p50: <50ms",
+            "op-latency.p90: <3s",
+            "op-latency.p99: <1ms",
+            "op-latency.max: <3s",
+            "op-latency.mean: <2s",
+            "failed: <40%",
+            "unknown: <1%",
+            "answered: >90%");
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private static String scenario(int seed) {
+        RandomStream random = new RandomStream(seed);
+        return """
+                name: exported
+                system: {name: %s, nodes: 3}
+                duration: 4s
+                warm-up: 0s
+                workload: {name: register, rate: %s/s, timeout: %sms}
+                faults: [{pause: all, at: 1s, for: %sms}]
+                thresholds: {%s}
+                """.formatted(
+                List.of("raft-kv", "multi-paxos-kv").get(seed % 2),
+                10 + random.below(20),
+                500 + random.below(500),
+                100 + random.below(1900),
+                LIMITS.stream().map(limit -> limit.replace(": ", ": '") + "'").collect(Collectors.joining(", ")));
+    }
+
+    private String export(int seed, String format) throws IOException {
+        Path file = folder.resolve("requests");
+        Path scenario = Files.writeString(folder.resolve("exported.yaml"), scenario(seed));
+        orrery("run", scenario.toString(), "--seed=" + seed, "--out=" + folder.resolve("runs"));
+        Outcome outcome = orrery("export", folder.resolve("runs/latest").toString(), "--to=" + format, "--out=" + file);
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+        return file.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, csv", "2, csv", "3, csv", "4, jepsen-edn", "5, jepsen-edn", "6, elle-json"})
+    void reportAgreesWithTheRun(int seed, String format) throws IOException {
+        List<String> words = new ArrayList<>(
+                List.of("report", export(seed, format), "--json", "--no-charts", "--out=" + folder.resolve("report")));
+        LIMITS.forEach(limit -> words.add("--threshold=" + limit));
+        JsonNode report =
+                new JsonMapper().readTree(orrery(words.toArray(String[]::new)).out());
+        RunResult run = Runs.run(Brittle.read(scenario(seed)), new Seed(seed), RunOptions.LEAN)
+                .result();
+        for (int i = 0; i < LIMITS.size(); i++) {
+            RunResult.Threshold expected = run.thresholds().get(i);
+            JsonNode found = report.get("thresholds").get(i);
+            assertEquals(expected.verdict().word(), found.get("verdict").asString(), "seed " + seed + ": " + found);
+            if (expected.verdict() != Verdict.INCONCLUSIVE) {
+                assertEquals(expected.value(), found.get("value").asString(), "seed " + seed + ": " + found);
+            }
+        }
+    }
+
+    @Test
+    void balanceReadsTheKeysOfAnExport() throws IOException {
+        Outcome outcome = orrery(
+                "balance",
+                "-a",
+                "ketama",
+                "-n",
+                "a,b",
+                "-k",
+                export(1, "csv"),
+                "--no-ranking",
+                "--no-charts",
+                "--out=" + folder.resolve("balance"));
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+}
