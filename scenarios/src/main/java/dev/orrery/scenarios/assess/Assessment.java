@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,7 +38,7 @@ public record Assessment(
     }
 
     /** Returns whether no write was acknowledged even without faults, so that none could be lost. */
-    public boolean lacksWrites() {
+    boolean lacksWrites() {
         return !baseline.samples().isEmpty() && baseline.samples().stream().allMatch(Sample::lacksWrites);
     }
 
@@ -46,12 +47,21 @@ public record Assessment(
         if (!breaches().isEmpty()) {
             return Verdict.FAIL;
         }
-        return isInterrupted
-                        || !product.voids().isEmpty()
-                        || lacksWrites()
-                        || !timing.outlastsTimeouts()
-                        || all().stream().anyMatch(Finding::isInconclusive)
-                ? Verdict.INCONCLUSIVE
-                : Verdict.PASS;
+        return doubt().isEmpty() ? Verdict.PASS : Verdict.INCONCLUSIVE;
+    }
+
+    /** Returns why an assessment without a failure does not pass; empty if it does. */
+    String doubt() {
+        if (isInterrupted) {
+            return "no violation in the runs so far";
+        } else if (!product.voids().isEmpty()) {
+            return "no run failed, but the result depends on what is not simulated: "
+                    + String.join(", ", product.voids());
+        } else if (!timing.outlastsTimeouts()) {
+            return "no run failed, but faults do not outlast timeouts above " + Durations.format(Timing.MAX_TIMEOUT);
+        } else if (lacksWrites()) {
+            return "no run failed, but no write succeeded, so lost writes were not tested (check workload.mix)";
+        }
+        return all().stream().anyMatch(Finding::isInconclusive) ? "no run failed, but some had no verdict" : "";
     }
 }

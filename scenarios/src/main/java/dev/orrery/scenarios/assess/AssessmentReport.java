@@ -184,16 +184,8 @@ public record AssessmentReport(
                     Axis.linear(unit),
                     findings.stream().map(finding -> finding.mode().name()).toList(),
                     List.of(
-                            new BarPlot.Group(
-                                    "mean",
-                                    findings.stream()
-                                            .map(finding -> finding.mean(metric))
-                                            .toList()),
-                            new BarPlot.Group(
-                                    "worst",
-                                    findings.stream()
-                                            .map(finding -> finding.worst(metric))
-                                            .toList())),
+                            BarPlot.Group.of("mean", findings, finding -> finding.mean(metric)),
+                            BarPlot.Group.of("worst", findings, finding -> finding.worst(metric))),
                     null));
         }
     }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.assess;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.assess.Mitigation.Effect;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ public record AssessmentText(Assessment assessment) {
     private static final String TO = " → ";
 
     /** The length in nanoseconds below which a gap between responses is just latency. */
-    static final double NO_OUTAGE = 1e8;
+    static final double NO_OUTAGE = Outages.MIN_NANOS;
 
     /** Returns the cells for a failure mode. */
     public List<String> row(Finding finding) {
@@ -135,17 +136,8 @@ public record AssessmentText(Assessment assessment) {
             if (!voids.isEmpty()) {
                 parts.add("not simulated: " + voids);
             }
-        } else if (assessment.isInterrupted()) {
-            parts.add("no violation in the runs so far");
-        } else if (!voids.isEmpty()) {
-            parts.add("no run failed, but the result depends on what is not simulated: " + voids);
-        } else if (!assessment.timing().outlastsTimeouts()) {
-            parts.add(
-                    "no run failed, but faults do not outlast timeouts above " + Durations.format(Timing.MAX_TIMEOUT));
-        } else if (assessment.lacksWrites()) {
-            parts.add("no run failed, but no write succeeded, so lost writes were not tested (check workload.mix)");
-        } else if (assessment.all().stream().anyMatch(Finding::isInconclusive)) {
-            parts.add("no run failed, but some had no verdict");
+        } else if (!assessment.doubt().isEmpty()) {
+            parts.add(assessment.doubt());
         } else {
             long validated = count(Evidence.VALIDATED);
             parts.add("all guarantees held in " + Format.count(known.size(), "failure mode")

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.config.ProductConfiguration;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.network.NetworkConfig;
@@ -93,7 +94,7 @@ public record Remedy(String setting, List<String> values) {
     /** Returns the change as options for a shell. */
     public String options() {
         return values.stream()
-                .map(value -> Overrides.OPTION + " " + (value.contains(" ") ? "'" + value + "'" : value))
+                .map(value -> Overrides.OPTION + " " + Reproduction.quoted(value))
                 .collect(Collectors.joining(" "));
     }
 }

@@ -44,7 +44,8 @@ public final class ComparisonState {
         this.variants = variants;
         this.seeds = seeds;
         curves = variants.stream()
-                .map(variant -> new VariantCurves(variant.subject().scenario()))
+                .map(variant -> variant.subject().scenario())
+                .map(scenario -> new VariantCurves(scenario.warmUp(), scenario.duration()))
                 .toList();
     }
 

@@ -4,13 +4,9 @@ import dev.orrery.reports.plot.LinePlot.Band;
 import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Reach;
-import dev.orrery.reports.plot.LinePlot.Stroke;
-import dev.orrery.reports.series.Throughput;
-import dev.orrery.reports.series.TimeWindows;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.fault.ExecutedFault;
-import dev.orrery.sim.request.LatencyDistribution;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,17 +24,15 @@ import org.jspecify.annotations.Nullable;
 public record SystemResult(
         RunResult run, long unavailable, long messages, Line throughput, Line latencies, Band faults) {
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final double NANOS_PER_MS = 1e6;
-
-    /** The maximum number of points of a line; more would make no visible difference. */
-    private static final int MAX_POINTS = 1000;
 
     /** Returns the result of a run. */
     public static SystemResult of(FinishedRun run) {
         RunResult result = run.result();
         String system = result.system().name();
         long duration = result.extent().virtualNanos();
-        Line throughput = new Line(system, Stroke.STEPS, throughput(Throughput.of(run.history(), duration)));
+        VariantCurves curves = new VariantCurves(0, duration);
+        curves.add(run.requests().ledger());
+        Line throughput = curves.throughput(system);
         double highest =
                 throughput.points().stream().mapToDouble(Point::y).max().orElse(0);
         return new SystemResult(
@@ -46,7 +40,7 @@ public record SystemResult(
                 run.requests().longestOutage(),
                 run.messagesAmongServers(),
                 throughput,
-                latencies(system, run),
+                curves.latency(system),
                 new Band("faults, " + system, faults(run.effectiveFaults(), duration, highest)));
     }
 
@@ -58,30 +52,6 @@ public record SystemResult(
     Double messagesPerCommit() {
         long completed = run.operations().ok();
         return completed == 0 ? null : (double) messages / completed;
-    }
-
-    private static List<Point> throughput(Throughput throughput) {
-        TimeWindows windows = throughput.windows();
-        List<Point> points = new ArrayList<>();
-        for (int i = 0; i < windows.count(); i++) {
-            points.add(new Point(
-                    windows.start(i) / NANOS_PER_SECOND,
-                    windows.perSecond(i, throughput.counts().get(i).ok())));
-        }
-        return points;
-    }
-
-    private static Line latencies(String system, FinishedRun run) {
-        LatencyDistribution all = LatencyDistribution.of(run.requests().ledger().timed());
-        if (all.count() == 0) {
-            return new Line(system, Stroke.STEPS, List.of());
-        }
-        List<Double> sample = new ArrayList<>();
-        long points = Math.min(all.count(), MAX_POINTS);
-        for (long i = 1; i <= points; i++) {
-            sample.add(all.quantile((double) i / points) / NANOS_PER_MS);
-        }
-        return Line.distribution(system, sample);
     }
 
     /** Returns the outline of the times with faults; faults that overlap or follow each other are one area. */

@@ -4,7 +4,6 @@ import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.series.TimeWindows;
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
@@ -25,15 +24,15 @@ final class VariantCurves {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final Histogram latencies = new Histogram(SIGNIFICANT_DIGITS);
-    private final Scenario scenario;
+    private final long warmUp;
     private final TimeWindows windows;
     private final long[] completed;
     private long runs;
 
-    /** Creates curves without a run. */
-    VariantCurves(Scenario scenario) {
-        this.scenario = scenario;
-        windows = TimeWindows.over(scenario.duration(), MAX_WINDOWS);
+    /** Creates curves without a run, between two virtual times in nanoseconds. */
+    VariantCurves(long warmUp, long end) {
+        this.warmUp = warmUp;
+        windows = TimeWindows.over(end, MAX_WINDOWS);
         completed = new long[windows.count()];
     }
 
@@ -97,9 +96,9 @@ final class VariantCurves {
     /** Returns the mean number of completed operations per second, over the virtual time in seconds. */
     Line throughput(String name) {
         List<Point> points = new ArrayList<>();
-        for (int i = windows.of(scenario.warmUp() + windows.width() - 1); i < completed.length; i++) {
-            double perRun = (double) completed[i] / Math.max(1, runs);
-            points.add(new Point(windows.start(i) / NANOS_PER_SECOND, perRun * NANOS_PER_SECOND / windows.width()));
+        for (int i = windows.of(warmUp + windows.width() - 1); i < completed.length; i++) {
+            double perRun = windows.perSecond(i, completed[i]) / Math.max(1, runs);
+            points.add(new Point(windows.start(i) / NANOS_PER_SECOND, perRun));
         }
         return new Line(name, Stroke.STEPS, points);
     }

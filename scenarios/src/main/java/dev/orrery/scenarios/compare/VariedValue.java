@@ -4,7 +4,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.time.DurationRange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,11 +79,9 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
     }
 
     private static Optional<Double> milliseconds(String text) {
-        int range = text.indexOf(RANGE);
         try {
-            long from = Durations.parse(range < 0 ? text : text.substring(0, range));
-            long to = range < 0 ? from : Durations.parse(text.substring(range + RANGE.length()));
-            return Optional.of((from + (to - from) / 2.0) / NANOS_PER_MS);
+            DurationRange range = DurationRange.parse(text);
+            return Optional.of((range.min() + (range.max() - range.min()) / 2.0) / NANOS_PER_MS);
         } catch (IllegalArgumentException other) {
             return Optional.empty();
         }

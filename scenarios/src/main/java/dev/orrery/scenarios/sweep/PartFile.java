@@ -125,7 +125,9 @@ public final class PartFile {
             doubts.addTo(tally.doubts);
             faults.forEach(tally.faults::add);
             situations.addTo(tally.situations);
-            thresholds.forEach((name, limit) -> limit.addTo(tally.thresholds.row(name, limit.limit())));
+            // Before 0.5.0, a key was only the name.
+            thresholds.forEach((key, limit) ->
+                    limit.addTo(tally.thresholds.row(key.replace(" " + limit.limit(), ""), limit.limit())));
             tally.coverage.add(coverage);
             exercise.forEach(tally::addExercise);
             tally.hunt = hunt;

@@ -232,13 +232,10 @@ public final class Summary {
 
     /** Returns the thresholds, in the order of the scenario. */
     public List<Threshold> thresholds() {
-        return tally().thresholds.rows().entrySet().stream()
-                .map(entry -> threshold(entry.getKey(), entry.getValue()))
+        return tally().thresholds.rows().values().stream()
+                .map(row -> new Threshold(
+                        row.name, row.limit, row.runs(), row.missed, row.median(), row.worstText(), row.worstSeed))
                 .toList();
-    }
-
-    private static Threshold threshold(String name, ThresholdTable.Row row) {
-        return new Threshold(name, row.limit, row.runs(), row.missed, row.median(), row.worstText(), row.worstSeed);
     }
 
     /** Returns the number of runs in which each thing happened. */

@@ -23,6 +23,8 @@ final class ThresholdTable {
 
     /** The values of one threshold. */
     static final class Row {
+        final String name;
+
         /** The limit as in the scenario, such as {@code < 500ms}. */
         final String limit;
 
@@ -38,7 +40,8 @@ final class ThresholdTable {
         /** The smallest seed with the worst value. */
         long worstSeed;
 
-        Row(String limit) {
+        Row(String name, String limit) {
+            this.name = name;
             this.limit = limit;
         }
 
@@ -96,8 +99,8 @@ final class ThresholdTable {
     }
 
     void add(ThresholdTable others) {
-        others.rows.forEach((name, other) -> {
-            Row row = row(name, other.limit);
+        others.rows.values().forEach(other -> {
+            Row row = row(other.name, other.limit);
             other.values.forEach(row::add);
             row.missed += other.missed;
             if (other.worst != null) {
@@ -108,10 +111,10 @@ final class ThresholdTable {
 
     /** Returns the row of a threshold, which is created if it does not exist. */
     Row row(String name, String limit) {
-        return rows.computeIfAbsent(name, missing -> new Row(limit));
+        return rows.computeIfAbsent(name + " " + limit, missing -> new Row(name, limit));
     }
 
-    /** Returns the rows by the names of the thresholds. */
+    /** Returns the rows by name and limit, because a metric can have several limits. */
     Map<String, Row> rows() {
         return rows;
     }

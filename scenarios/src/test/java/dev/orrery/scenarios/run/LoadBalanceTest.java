@@ -23,6 +23,7 @@ import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -195,7 +196,7 @@ final class LoadBalanceTest {
         assertNull(result.balance());
         assertEquals(Verdict.INCONCLUSIVE, result.outcome().verdict());
         assertEquals(
-                List.of("no hash ring to measure", "no hash ring to measure"),
+                Collections.nCopies(2, "needs a system with a hash ring, such as dynamo-kv"),
                 result.thresholds().stream().map(Threshold::value).toList());
     }
 
@@ -222,7 +223,7 @@ final class LoadBalanceTest {
                 .results()
                 .get(0);
         assertEquals(
-                List.of("balance.keys", "balance.ownership", "balance.requests"),
+                List.of("balance.ownership", "balance.keys", "balance.requests"),
                 result.worse().stream()
                         .map(difference -> difference.measure().name())
                         .filter(name -> name.startsWith("balance"))

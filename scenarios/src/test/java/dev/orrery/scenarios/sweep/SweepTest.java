@@ -219,4 +219,16 @@ final class SweepTest {
                 checks: [linearizable]
                 """.formatted(trick);
     }
+
+    @Test
+    void eachLimitOfAMetricHasItsOwnRow() throws FolderException {
+        Part part = Sweeps.sweep(Sweeps.CAREFUL + "thresholds: {throughput: ['> 1/s', '> 900/s']}", "2", 1);
+        assertEquals(
+                List.of("throughput > 1/s 0/2", "throughput > 900/s 2/2"),
+                new Summary(PartFile.read(PartFile.text(part)))
+                        .thresholds().stream()
+                                .map(row -> row.name() + " " + row.limit() + " " + row.missed() + "/" + row.seeds())
+                                .toList(),
+                "seeds 0 and 1");
+    }
 }

@@ -48,7 +48,7 @@ public record Reproduction(String scenario, Seed seed, List<String> options) {
     }
 
     /** Quotes a word for a POSIX shell, if necessary. */
-    static String quoted(String word) {
+    public static String quoted(String word) {
         return word.matches("[A-Za-z0-9_./:=@%+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

@@ -57,7 +57,15 @@ public final class RunMetrics {
 
     /** Returns what the scenario lacks to measure a metric; empty if it lacks nothing. */
     public Optional<String> unmetNeed(Measure measure) {
-        return measure.unmetNeed(scenario.system(), scenario.workload());
+        return mixesGroups(measure)
+                ? Optional.of("a single group of servers at the end of the run")
+                : measure.unmetNeed(scenario.system(), scenario.workload());
+    }
+
+    /** Returns whether a metric may mix the roles or commits of independent groups. */
+    private boolean mixesGroups(Measure measure) {
+        boolean isOfAGroup = measure.source() == Measure.Source.COMMITS || measure.source() == Measure.Source.LEADERS;
+        return isOfAGroup && !isOneGroup(cluster);
     }
 
     /** Returns the unrounded value of a metric; empty if there is nothing to measure. */
@@ -65,7 +73,7 @@ public final class RunMetrics {
         Measure measure = metric.measure();
         long from = from(metric);
         long until = until(metric);
-        if (from > until) {
+        if (from > until || mixesGroups(measure)) {
             return Optional.empty();
         }
         return switch (measure.source()) {
@@ -154,5 +162,10 @@ public final class RunMetrics {
     static Optional<Long> writesLost(Simulation simulation) {
         return Optional.ofNullable(simulation.metrics().gauges().get(new Metrics.Key(Measure.WRITES_LOST.word(), "")))
                 .map(Gauge::value);
+    }
+
+    /** Returns whether all servers that elect a leader elect the same leader. Roles and commits do not say to which group they belong. */
+    static boolean isOneGroup(Cluster cluster) {
+        return cluster.electorates().stream().filter(group -> group.size() > 1).count() <= 1;
     }
 }

@@ -220,7 +220,7 @@ public final class Runs {
         }
         List<String> notices = new ArrayList<>(stage.reports().notices());
         String severalLeaders = stage.reports().severalLeaders();
-        if (severalLeaders != null && isOneGroup()) {
+        if (severalLeaders != null && RunMetrics.isOneGroup(stage.cluster())) {
             notices.add(severalLeaders);
         }
         String severalHolders = stage.reports().severalHolders();
@@ -307,14 +307,6 @@ public final class Runs {
         return stage.scripted() == null
                 ? RunOutcome.of(checks, thresholds, operations, expected, interrupted)
                 : RunOutcome.ofScript(checks, interrupted);
-    }
-
-    /** Returns whether all servers that elect a leader elect the same one. */
-    private boolean isOneGroup() {
-        return stage.cluster().electorates().stream()
-                        .filter(group -> group.size() > 1)
-                        .count()
-                <= 1;
     }
 
     private List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {

@@ -212,7 +212,6 @@ final class ScheduledJobTest {
     @Test
     void takeoverThresholdNamesItsWorkload() {
         RunResult result = schedule(CENTRAL, 2, "length: 1s", "thresholds: {takeover: \"< 1s\"}");
-        assertEquals(
-                "needs the leader-election workload", result.thresholds().get(0).value());
+        assertTrue(result.thresholds().get(0).value().startsWith("needs the leader-election workload"));
     }
 }

@@ -198,4 +198,19 @@ final class ThresholdCheckTest {
                 lag.stream().map(Threshold::verdict).toList(),
                 lag::toString);
     }
+
+    @Test
+    void hundredthPercentileIsTheMaximum() {
+        List<Threshold> found =
+                thresholds("thresholds: {op-latency.max: < 1us, op-latency.p100: < 1us, latency.p1000: < 1us}");
+        assertEquals(1, found.stream().map(Threshold::value).distinct().count(), () -> "seed 1: " + found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, PASS", "6, INCONCLUSIVE"})
+    void leadersOfDifferentGroupsDoNotOverlap(int nodes, Verdict expected) {
+        List<Threshold> found = run("{name: groups, system: {name: raft-txn, nodes: " + nodes
+                + "}, duration: 1s, workload: list-append, thresholds: {several-leaders: < 100ms}}");
+        assertEquals(expected, found.get(0).verdict(), () -> "seed 1: " + found);
+    }
 }

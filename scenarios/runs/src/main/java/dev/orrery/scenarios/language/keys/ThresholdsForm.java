@@ -193,6 +193,7 @@ final class ThresholdsForm implements Form<List<Threshold>> {
         measures.add(Threshold.ERROR_RATE);
         measures.addAll(events(scope));
         for (String operation : operations(scope)) {
+            measures.addAll(List.of(operation + "-latency.p90", operation + "-latency.p95"));
             Measure.LIMITED.stream()
                     .filter(Measure::isLatency)
                     .flatMap(measure -> Metric.usual(measure, operation, Part.WHOLE).stream())

@@ -1,0 +1,106 @@
+package dev.orrery.scenarios.compare;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.brittle.Brittle;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.seeds.SeedRange;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.random.Seed;
+import java.math.BigDecimal;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A comparison has every metric of the catalogue, with the value that a threshold sees. */
+final class ComparedMetricsTest {
+    private static final String RAFT =
+            "system: {name: raft-kv, nodes: 3}, workload: {name: register, clients: 3, rate: 20/s}";
+
+    private static Subject subject(String keys) {
+        return Brittle.read("{name: metrics, duration: 4s, warm-up: 500ms, " + keys + "}");
+    }
+
+    private static Comparison compare(String baseline, String variant, String seeds) {
+        List<Variant> variants = List.of(new Variant("a", subject(baseline)), new Variant("b", subject(variant)));
+        return PairedRuns.compare(
+                new ComparisonState(variants, SeedRange.parse(seeds)), 1, Long.MAX_VALUE, Progress.NONE, () -> {});
+    }
+
+    @Test
+    void everyMetricHasTheValueOfItsThreshold() {
+        String lock = "system: {name: central-lock, nodes: 2, options: {lease: 1s}}, workload: ";
+        Set<Measure> missing = EnumSet.copyOf(Measure.LIMITED);
+        missing.add(Measure.EVENT);
+        for (String keys : List.of(
+                RAFT + ", faults: [{pause: leader, at: 1s, for: 1s}]",
+                RAFT.replace("raft-kv", "primary-copy"),
+                RAFT.replace("raft-kv", "dynamo-kv").replace("register", "mv-register")
+                        + ", faults: [{add-node: {}, at: 2s}]",
+                lock + "leader-election, faults: [{pause: {target: {role: holder}}, at: 1s, for: 2s}]",
+                lock + "{name: scheduled-job, options: {period: 1s}}")) {
+            List<Comparison.Difference> rows = compare(keys, keys, "1").differences().stream()
+                    .filter(row -> !row.measure().kind().isShareOfRuns())
+                    .toList();
+            // A limit below 0 is always missed, so that each result has a value.
+            String limits = rows.stream()
+                    .map(Comparison.Difference::measure)
+                    .filter(row -> row.kind() != ComparedMeasure.Kind.OPERATION_LATENCY)
+                    .map(row -> row.name() + ": < "
+                            + row.measure().unit().text(BigDecimal.ZERO).replace("0/s", "0.0/s"))
+                    .collect(Collectors.joining(", "));
+            RunResult run = Runs.run(
+                            subject(keys + ", thresholds: {" + limits + "}"),
+                            new Seed(0),
+                            RunOptions.LEAN.keepGoing(true))
+                    .result();
+            for (RunResult.Threshold threshold : run.thresholds()) {
+                Comparison.Difference row = named(rows, threshold.name());
+                Measure measure = row.measure().measure();
+                assertEquals(
+                        measure.unit().parse(threshold.value()).doubleValue(),
+                        row.figures().baseline(),
+                        0.0051,
+                        () -> threshold + ", seed 0 of " + keys);
+                missing.remove(measure);
+            }
+        }
+        assertEquals(Set.of(), missing);
+    }
+
+    @Test
+    void outcomesAreJudgedByAnsweredAlone() {
+        List<Comparison.Difference> rows =
+                compare(RAFT, RAFT + ", faults: [{kill: all, at: 1s}]", "12").differences();
+        assertTrue(named(rows, "answered").isWorse(), "seeds 0 to 11");
+        assertEquals("more", named(rows, "failed").words(), "seeds 0 to 11");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2s, 3700ms, false", "200ms, 3200ms, true", "1800ms, 2800ms, true"})
+    void finalWaitCutsTheOutageShortIfItIsTheLongestOrExceedsTheTimeout(
+            String earlier, String last, boolean isCutShort) {
+        String keys =
+                RAFT + ", faults: [{pause: all, at: 600ms, for: %s}, {kill: all, at: %s}]".formatted(earlier, last);
+        assertEquals(
+                isCutShort,
+                named(compare(keys, keys, "1").differences(), "unavailable").isVariantCutShort(),
+                "seed 0");
+    }
+
+    private static Comparison.Difference named(List<Comparison.Difference> rows, String name) {
+        return rows.stream()
+                .filter(row -> row.measure().name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+}
