@@ -16,6 +16,7 @@ import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.request.RequestCounts;
@@ -120,19 +121,7 @@ public record LogReport(
     private static String toJson(LogAnalysis log, List<String> findings, List<RunResult.Threshold> thresholds) {
         Map<String, @Nullable Object> json = LogJson.document("orrery-latency", findings);
         json.put("verdict", thresholds.isEmpty() ? null : worst(thresholds).word());
-        json.put(
-                "thresholds",
-                thresholds.stream()
-                        .map(each -> JsonText.object(
-                                "name",
-                                each.name(),
-                                "limit",
-                                each.limit(),
-                                "value",
-                                each.value(),
-                                "verdict",
-                                each.verdict().word()))
-                        .toList());
+        json.put("thresholds", ResultJson.THRESHOLDS.json(thresholds));
         json.putAll(new LogJson(log).metrics());
         return JsonText.of(json);
     }

@@ -378,19 +378,19 @@ public record Comparison(
             return List.of();
         }
         return List.of(
-                plot(
+                new LinePlot(
                         "latency",
                         "Latency of all operations",
                         Axis.logarithmic("latency (ms)"),
                         Axis.percent("operations (%)"),
                         lines(variants, (i, name) -> curves.get(i).latency(name))),
-                plot(
+                new LinePlot(
                         "throughput",
                         "Completed operations, mean over the seeds",
                         Axis.linear("time (s)"),
                         Axis.linear("operations per second"),
                         lines(variants, (i, name) -> curves.get(i).throughput(name))),
-                plot(
+                new LinePlot(
                         "late",
                         "p99 latency by seed",
                         Axis.logarithmic("latency (ms)"),
@@ -399,7 +399,7 @@ public record Comparison(
                                 variants,
                                 (i, name) ->
                                         distribution(name, values(bySeed, i, ComparedMeasure.of(Measure.PERCENTILE))))),
-                plot(
+                new LinePlot(
                         "unavailable",
                         "Longest outage by seed",
                         Axis.linear("longest outage (ms)"),
@@ -408,10 +408,6 @@ public record Comparison(
                                 variants,
                                 (i, name) -> distribution(
                                         name, values(bySeed, i, ComparedMeasure.of(Measure.UNAVAILABLE))))));
-    }
-
-    private static LinePlot plot(String name, String title, Axis x, Axis y, List<Line> lines) {
-        return new LinePlot(name, title, x, y, lines, List.of());
     }
 
     private static List<Line> lines(List<Variant> variants, BiFunction<Integer, String, Line> line) {

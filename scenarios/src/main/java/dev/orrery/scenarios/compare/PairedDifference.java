@@ -12,19 +12,13 @@ import java.util.List;
  * @param seeds the number of these seeds
  * @param baseline the mean of the baseline
  * @param variant the mean of the other variant
- * @param highest the highest figure of the other variant, with any seed
  * @param interval the 95 % interval of the difference
  * @param relative the 95 % interval of the difference divided by the mean of the baseline
  * @param chance the probability of a difference of at least this size if the variant had no effect
  */
 public record PairedDifference(
-        int seeds,
-        double baseline,
-        double variant,
-        double highest,
-        Interval interval,
-        Interval relative,
-        double chance) {
+        int seeds, double baseline, double variant, Interval interval, Interval relative, double chance) {
+
     /** The number of random samples, both for the interval and for the test. */
     static final int SAMPLES = 10_000;
 
@@ -73,7 +67,6 @@ public record PairedDifference(
         List<Group> groups = new ArrayList<>();
         Group all = new Group();
         boolean differs = false;
-        double highest = 0;
         for (int i = 0; i < baseline.length; i++) {
             if (!Double.isNaN(baseline[i]) && !Double.isNaN(variant[i])) {
                 if (all.seeds < MAX_GROUPS) {
@@ -86,12 +79,11 @@ public record PairedDifference(
                 groups.get(all.seeds % MAX_GROUPS).add(seed);
                 all.add(seed);
                 differs |= variant[i] != baseline[i];
-                highest = Math.max(highest, variant[i]);
             }
         }
         double mean = all.baseline / Math.max(1, all.seeds);
         if (!differs) {
-            return new PairedDifference(all.seeds, mean, mean, highest, Interval.ZERO, Interval.ZERO, 1);
+            return new PairedDifference(all.seeds, mean, mean, Interval.ZERO, Interval.ZERO, 1);
         }
         RandomStream random = new RandomStream(Mix.hash(name));
         double[] differences = new double[SAMPLES];
@@ -108,7 +100,6 @@ public record PairedDifference(
                 all.seeds,
                 mean,
                 mean + all.difference / all.seeds,
-                highest,
                 Interval.of(differences),
                 Interval.of(relative),
                 chance(groups, random));
@@ -135,7 +126,7 @@ public record PairedDifference(
 
     /** Returns the same difference between runs without randomness, where no chance has a part. */
     PairedDifference withoutChance() {
-        return new PairedDifference(seeds, baseline, variant, highest, interval, relative, 1);
+        return new PairedDifference(seeds, baseline, variant, interval, relative, 1);
     }
 
     /** Returns whether the figures differ in any seed. */

@@ -101,4 +101,14 @@ final class ExportedRequestsTest {
                 "--out=" + folder.resolve("balance"));
         assertEquals(0, outcome.exitCode(), outcome::toString);
     }
+
+    @Test
+    void scenarioReplaysAnExport() throws IOException {
+        export(1, "csv");
+        Path replay = Files.writeString(
+                folder.resolve("replay.yaml"),
+                "{name: replay, system: {name: load-balancer, nodes: 2}, duration: 5s, workload: {name: requests, arrivals: {file: requests}}}");
+        Outcome outcome = orrery("run", replay.toString(), "--seed=1", "--out=" + folder.resolve("runs"));
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
 }

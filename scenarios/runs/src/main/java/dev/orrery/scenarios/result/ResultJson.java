@@ -71,6 +71,9 @@ public final class ResultJson {
     /** The number of due requests by outcome. */
     public static final Codec<RequestCounts> REQUEST_COUNTS = object(ResultJson::requestCounts);
 
+    /** The results of thresholds. */
+    public static final Codec<List<Threshold>> THRESHOLDS = list(object(ResultJson::threshold));
+
     /** The outcomes and latencies of the due requests. */
     public static final Codec<RequestFigures> REQUESTS = object(keys -> new RequestFigures(
             keys.key("from", RequestFigures::from, NUMBER),
@@ -150,7 +153,7 @@ public final class ResultJson {
                 keys.key("zones", RunResult::zones, list(object(ResultJson::zone)), List.of()),
                 keys.key("attempts", RunResult::attempts, object(ResultJson::attempts), AttemptFigures.NONE),
                 keys.key("goals", RunResult::goals, list(object(ResultJson::goal))),
-                keys.key("thresholds", RunResult::thresholds, list(object(ResultJson::threshold))),
+                keys.key("thresholds", RunResult::thresholds, THRESHOLDS),
                 keys.part(RunResult::plan, ResultJson::plan),
                 keys.part(RunResult::reports, ResultJson::reports),
                 keys.key("messages", RunResult::messages, list(object(ResultJson::messages))),
