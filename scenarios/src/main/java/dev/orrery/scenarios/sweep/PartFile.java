@@ -14,7 +14,6 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.document.ReleasedNames;
-import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.ResultJson;
@@ -31,7 +30,6 @@ import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The document of a part of a sweep, from which it is resumed or merged with others. Equal parts have equal texts. */
 public final class PartFile {
@@ -43,7 +41,7 @@ public final class PartFile {
             keys -> new Part(
                     keys.key("plan", Part::plan, object(PartFile::plan)),
                     keys.key("done", Part::done, NUMBER),
-                    keys.key("tally", Part::tally, object(PartFile::results).as(Results::of, Results::tally)),
+                    keys.key("tally", Part::tally, object(PartFile::tally)),
                     keys.key("ending", Part::ending, TEXT.as(Ending::text, Ending::of))));
 
     private static final Codec<Row> FAULTS = list(CELL)
@@ -85,78 +83,31 @@ public final class PartFile {
                 keys.key("of", SweepPlan::of, INDEX));
     }
 
-    /** The contents of a tally. */
-    private record Results(
-            Sums sums,
-            Map<String, Goal> goals,
-            Runs failures,
-            Runs doubts,
-            List<Row> faults,
-            Hashes situations,
-            Map<String, Limit> thresholds,
-            Coverage coverage,
-            Map<String, String> exercise,
-            List<FaultWarnings.Row> faultWarnings,
-            long untested,
-            @Nullable HuntScope hunt) {
-        static Results of(Tally tally) {
-            Map<String, Limit> thresholds = new LinkedHashMap<>();
-            tally.thresholds.rows().forEach((name, row) -> thresholds.put(name, Limit.of(row)));
-            return new Results(
-                    tally.sums(),
-                    tally.goals,
-                    Runs.of(tally.failures),
-                    Runs.of(tally.doubts),
-                    tally.faults.rows(),
-                    Hashes.of(tally.situations),
-                    thresholds,
-                    tally.coverage,
-                    tally.exercise,
-                    tally.faultWarnings.rows(),
-                    tally.untested,
-                    tally.hunt);
-        }
-
-        Tally tally() {
-            Tally tally = new Tally(List.copyOf(goals.keySet()));
-            tally.add(sums);
-            goals.forEach(tally::add);
-            failures.addTo(tally.failures);
-            doubts.addTo(tally.doubts);
-            faults.forEach(tally.faults::add);
-            situations.addTo(tally.situations);
-            // Before 0.5.0, a key was only the name.
-            thresholds.forEach((key, limit) ->
-                    limit.addTo(tally.thresholds.row(key.replace(" " + limit.limit(), ""), limit.limit())));
-            tally.coverage.add(coverage);
-            exercise.forEach(tally::addExercise);
-            tally.hunt = hunt;
-            faultWarnings.forEach(tally.faultWarnings::add);
-            // Before 0.5.0, only a test of services could be untested, and a warning counted those runs.
-            tally.untested = untested >= 0
-                    ? untested
-                    : faultWarnings.stream()
-                            .filter(row -> row.warning().key().equals(FaultWarning.NO_FAULT))
-                            .mapToLong(FaultWarnings.Row::runs)
-                            .sum();
-            return tally;
-        }
-    }
-
-    private static Results results(Keys<Results> keys) {
-        return new Results(
-                keys.part(Results::sums, PartFile::sums),
-                keys.key("goals", Results::goals, map(object(PartFile::goal))),
-                keys.key("failures", Results::failures, object(PartFile::runs)),
-                keys.key("doubts", Results::doubts, object(PartFile::runs)),
-                keys.key("faults", Results::faults, list(FAULTS)),
-                keys.key("situations", Results::situations, object(PartFile::hashes)),
-                keys.key("thresholds", Results::thresholds, map(object(PartFile::limit)), Map.of()),
-                keys.key("coverage", Results::coverage, Coverage.CODEC, new Coverage()),
-                keys.key("exercise", Results::exercise, ReleasedNames.CHECKS.keysOf(TEXT), Map.of()),
-                keys.key("faultWarnings", Results::faultWarnings, list(object(PartFile::faultWarning)), List.of()),
-                keys.key("untested", Results::untested, NUMBER, -1L),
-                keys.optional("hunt", Results::hunt, SummaryJson.HUNT));
+    private static Tally tally(Keys<Tally> keys) {
+        Tally read = new Tally(List.of());
+        read.add(keys.part(Tally::sums, PartFile::sums));
+        keys.key("goals", tally -> tally.goals, map(object(PartFile::goal))).forEach(read::add);
+        read.failures.add(keys.key("failures", tally -> tally.failures, object(PartFile::groups)));
+        read.doubts.add(keys.key("doubts", tally -> tally.doubts, object(PartFile::groups)));
+        keys.key("faults", tally -> tally.faults.rows(), list(FAULTS)).forEach(read.faults::add);
+        keys.key("situations", tally -> Hashes.of(tally.situations), object(PartFile::hashes))
+                .addTo(read.situations);
+        // Before 0.5.0, a key was only the name.
+        keys.key("thresholds", tally -> tally.thresholds.rows(), map(object(PartFile::limit)), Map.of())
+                .forEach((key, row) -> read.thresholds.add(key.replace(" " + row.limit, ""), row));
+        read.coverage.add(keys.key("coverage", tally -> tally.coverage, Coverage.CODEC, new Coverage()));
+        keys.key("exercise", tally -> tally.exercise, ReleasedNames.CHECKS.keysOf(TEXT), Map.of())
+                .forEach(read::addExercise);
+        keys.key("faultWarnings", tally -> tally.faultWarnings.rows(), list(object(PartFile::faultWarning)), List.of())
+                .forEach(read.faultWarnings::add);
+        // Before 0.5.0, only a test of services could be untested, and a warning counted those runs.
+        long warned = read.faultWarnings.rows().stream()
+                .filter(row -> row.warning().key().equals(FaultWarning.NO_FAULT))
+                .mapToLong(FaultWarnings.Row::runs)
+                .sum();
+        read.untested = keys.key("untested", tally -> tally.untested, NUMBER, warned);
+        read.hunt = keys.optional("hunt", tally -> tally.hunt, SummaryJson.HUNT);
+        return read;
     }
 
     private static FaultWarnings.Row faultWarning(Keys<FaultWarnings.Row> keys) {
@@ -179,24 +130,12 @@ public final class PartFile {
         return new Goal(keys.key("times", Goal::times, NUMBER), keys.key("runs", Goal::runs, NUMBER));
     }
 
-    /** Runs by signature, and the number of those whose signatures are not kept. */
-    private record Runs(long others, List<Long> seeds, List<Group> groups) {
-        static Runs of(Groups groups) {
-            return new Runs(groups.others(), groups.seeds.list(), groups.list());
-        }
-
-        void addTo(Groups all) {
-            all.addOthers(others);
-            all.seeds.addAll(seeds);
-            groups.forEach(all::add);
-        }
-    }
-
-    private static Runs runs(Keys<Runs> keys) {
-        return new Runs(
-                keys.key("others", Runs::others, NUMBER),
-                keys.key("seeds", Runs::seeds, list(SEED)),
-                keys.key("groups", Runs::groups, list(object(PartFile::group))));
+    private static Groups groups(Keys<Groups> keys) {
+        Groups read = new Groups();
+        read.addOthers(keys.key("others", Groups::others, NUMBER));
+        read.seeds.addAll(keys.key("seeds", groups -> groups.seeds.list(), list(SEED)));
+        keys.key("groups", Groups::list, list(object(PartFile::group))).forEach(read::add);
+        return read;
     }
 
     private static Group group(Keys<Group> keys) {
@@ -256,30 +195,20 @@ public final class PartFile {
         return new Hashes(keys.key("several", Hashes::several, TEXT), keys.key("one", Hashes::one, TEXT));
     }
 
-    /** The values of a threshold, and the number of runs with each. */
-    private record Limit(
-            String limit, long missed, @Nullable String worst, long worstSeed, Map<String, Long> values) {
-        static Limit of(ThresholdTable.Row row) {
-            Map<String, Long> values = new LinkedHashMap<>();
-            row.values.forEach((value, runs) -> values.put(value.toString(), runs));
-            return new Limit(row.limit, row.missed, row.worst, row.worstSeed, values);
-        }
-
-        void addTo(ThresholdTable.Row row) {
-            row.missed = missed;
-            if (worst != null) {
-                row.addWorst(worst, worstSeed);
-            }
-            values.forEach((value, runs) -> row.add(new BigDecimal(value), runs));
-        }
+    /** Describes a row without its name, which is in the key of the row. */
+    private static ThresholdTable.Row limit(Keys<ThresholdTable.Row> keys) {
+        ThresholdTable.Row read = new ThresholdTable.Row("", keys.key("limit", row -> row.limit, TEXT));
+        read.missed = keys.key("missed", row -> row.missed, NUMBER);
+        read.worst = keys.nullable("worst", row -> row.worst, TEXT);
+        read.worstSeed = keys.key("worstSeed", row -> row.worstSeed, SEED);
+        keys.key("values", PartFile::runsByValue, map(NUMBER))
+                .forEach((value, runs) -> read.add(new BigDecimal(value), runs));
+        return read;
     }
 
-    private static Limit limit(Keys<Limit> keys) {
-        return new Limit(
-                keys.key("limit", Limit::limit, TEXT),
-                keys.key("missed", Limit::missed, NUMBER),
-                keys.nullable("worst", Limit::worst, TEXT),
-                keys.key("worstSeed", Limit::worstSeed, SEED),
-                keys.key("values", Limit::values, map(NUMBER)));
+    private static Map<String, Long> runsByValue(ThresholdTable.Row row) {
+        Map<String, Long> values = new LinkedHashMap<>();
+        row.values.forEach((value, runs) -> values.put(value.toString(), runs));
+        return values;
     }
 }

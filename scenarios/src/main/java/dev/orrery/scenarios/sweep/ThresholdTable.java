@@ -99,14 +99,16 @@ final class ThresholdTable {
     }
 
     void add(ThresholdTable others) {
-        others.rows.values().forEach(other -> {
-            Row row = row(other.name, other.limit);
-            other.values.forEach(row::add);
-            row.missed += other.missed;
-            if (other.worst != null) {
-                row.addWorst(other.worst, other.worstSeed);
-            }
-        });
+        others.rows.values().forEach(other -> add(other.name, other));
+    }
+
+    void add(String name, Row other) {
+        Row row = row(name, other.limit);
+        other.values.forEach(row::add);
+        row.missed += other.missed;
+        if (other.worst != null) {
+            row.addWorst(other.worst, other.worstSeed);
+        }
     }
 
     /** Returns the row of a threshold, which is created if it does not exist. */
