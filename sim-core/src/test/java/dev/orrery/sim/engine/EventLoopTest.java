@@ -16,7 +16,7 @@ class EventLoopTest {
     private final List<Object> happened = new ArrayList<>();
 
     private void schedule(long at, Object name) {
-        loop.schedule(at, 0, 0, 0, 0, name);
+        loop.schedule(at, EventKind.TIMER, 0, 0, 0, name);
     }
 
     private RunEnd run(long end) {

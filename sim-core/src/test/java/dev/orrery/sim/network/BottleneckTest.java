@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.network.LinkCondition.Lossy;
 import dev.orrery.sim.network.LinkCondition.Narrow;
-import dev.orrery.sim.node.Message;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Probability;
 import java.util.List;
@@ -79,15 +77,16 @@ class BottleneckTest {
             Network[] network = new Network[1];
             network[0] = new Network(NetworkConfig.DEFAULT, run, new NetworkListener() {
                 @Override
-                public void schedule(NodeId to, Message message, long tag, long number, long identity, long delay) {}
+                public void schedule(Envelope envelope, long identity, long delay) {}
 
                 @Override
-                public void lost(Message message, long number, long identity, DropReason reason, String condition) {
-                    lost[(int) number - 1]++;
+                public void lost(Envelope envelope, DropReason reason, String condition) {
+                    lost[(int) envelope.sendOrder() - 1]++;
                 }
             });
             network[0].impose(new Narrow(SIZE, 2L * SIZE, Overflow.RANDOM), N1_TO_N2, "bandwidth:f1");
-            IntStream.range(0, 4).forEach(i -> network[0].send(N1, N2, new StandaloneNetwork.Ping(i), false, 0, i));
+            IntStream.range(0, 4)
+                    .forEach(i -> network[0].send(new Envelope(N1, N2, new StandaloneNetwork.Ping(i), 0, i)));
         }
         for (int each : lost) {
             // 1,000 of 3,000, with a deviation of 25.8; five of them.

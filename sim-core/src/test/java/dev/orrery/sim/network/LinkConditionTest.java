@@ -120,10 +120,10 @@ class LinkConditionTest {
     void deliverAndTimeOutLosesOnlyAnswers() {
         StandaloneNetwork network = network();
         network.network.impose(new Cut(Block.DELIVER_AND_TIME_OUT), N1_TO_N2, "partition:f1");
-        network.network.send(N1, N2, new StandaloneNetwork.Ping(1), false, 0, 1);
-        network.network.send(N2, N1, new StandaloneNetwork.Ping(2), true, 0, 2);
-        network.network.send(N1, N2, new StandaloneNetwork.Ping(3), true, 0, 3);
-        network.network.send(N2, N1, new StandaloneNetwork.Ping(4), false, 0, 4);
+        network.network.send(new Envelope(N1, N2, new StandaloneNetwork.Ping(1), 0, 1));
+        network.network.send(new Envelope(N2, N1, new StandaloneNetwork.Ping(2), -1, 2));
+        network.network.send(new Envelope(N1, N2, new StandaloneNetwork.Ping(3), -1, 3));
+        network.network.send(new Envelope(N2, N1, new StandaloneNetwork.Ping(4), 0, 4));
         assertEquals(
                 List.of("2 is lost: partition:f1"),
                 network.log.stream().filter(l -> l.contains("lost")).toList());

@@ -32,7 +32,7 @@ class NetworkTest {
         StandaloneNetwork busy = network(10, 10);
         List<String> pings = new ArrayList<>();
         for (int i = 0; i < 1_000; i++) {
-            busy.network.send(N1, N2, new Chatter(), false, 0, i);
+            busy.network.send(new Envelope(N1, N2, new Chatter(), 0, i));
             busy.send(N1, N3, i).send(N2, N1, i);
             busy.log.clear();
             busy.send(N1, N2, i);
@@ -78,11 +78,10 @@ class NetworkTest {
     @Test
     void messagesToTenThousandReceiversHaveDistinctIdentities() {
         long[] seen = new long[1];
-        Network network = new Network(
-                NetworkConfig.DEFAULT, 99, (to, message, tag, number, identity, delay) -> seen[0] = identity);
+        Network network = new Network(NetworkConfig.DEFAULT, 99, (envelope, identity, delay) -> seen[0] = identity);
         long distinct = IntStream.range(1, 10_000)
                 .mapToLong(i -> {
-                    network.send(N1, new NodeId(i, "m" + i), new StandaloneNetwork.Ping(i), false, 0, 0);
+                    network.send(new Envelope(N1, new NodeId(i, "m" + i), new StandaloneNetwork.Ping(i), 0, 0));
                     return seen[0];
                 })
                 .distinct()

@@ -36,7 +36,7 @@ final class StandaloneNetwork implements NetworkListener {
     }
 
     StandaloneNetwork send(NodeId from, NodeId to, int number) {
-        network.send(from, to, new Ping(number), false, 0, number);
+        network.send(new Envelope(from, to, new Ping(number), 0, number));
         return this;
     }
 
@@ -69,31 +69,30 @@ final class StandaloneNetwork implements NetworkListener {
     }
 
     @Override
-    public void schedule(NodeId to, Message message, long tag, long number, long identity, long delay) {
-        String content = message.equals(new Ping((int) number)) ? "" : " as " + message;
-        log.add(number + " arrives at " + (now + delay) + content);
+    public void schedule(Envelope envelope, long identity, long delay) {
+        Message message = envelope.message();
+        String content = message.equals(new Ping((int) envelope.sendOrder())) ? "" : " as " + message;
+        log.add(envelope.sendOrder() + " arrives at " + (now + delay) + content);
     }
 
     @Override
-    public void scheduleDuplicate(NodeId to, Message message, long tag, long number, long identity, long delay) {
-        log.add(number + " arrives again at " + (now + delay));
+    public void scheduleDuplicate(Envelope envelope, long identity, long delay) {
+        log.add(envelope.sendOrder() + " arrives again at " + (now + delay));
     }
 
     @Override
-    public void scheduleDamaged(
-            NodeId to, Message message, long tag, long number, long identity, long delay, String condition) {
-        log.add(number + " is discarded at " + (now + delay) + ": " + condition);
+    public void scheduleDamaged(Envelope envelope, long identity, long delay, String condition) {
+        log.add(envelope.sendOrder() + " is discarded at " + (now + delay) + ": " + condition);
     }
 
     @Override
-    public void lost(Message message, long number, long identity, DropReason reason, String condition) {
-        log.add(number + " is lost: " + reason.text(condition));
+    public void lost(Envelope envelope, DropReason reason, String condition) {
+        log.add(envelope.sendOrder() + " is lost: " + reason.text(condition));
     }
 
     @Override
-    public void refused(
-            NodeId from, NodeId to, Message message, long tag, long number, long identity, String condition) {
-        log.add(number + " is refused: " + condition);
+    public void refused(Envelope envelope, long identity, String condition) {
+        log.add(envelope.sendOrder() + " is refused: " + condition);
     }
 
     @Override

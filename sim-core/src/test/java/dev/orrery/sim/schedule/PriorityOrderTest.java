@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.engine.Event;
+import dev.orrery.sim.engine.EventKind;
 import dev.orrery.sim.engine.EventLoop;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.schedule.Schedule.Pct;
@@ -13,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Tests with letters as events, each on a node of its own. The capital letters must keep their order. */
+/** Tests with letters as events. Small letters are messages to separate nodes, and capital letters are the timers of one node. */
 final class PriorityOrderTest {
     private static final int SEEDS = 200;
     private static final long FOR_EVER = Long.MAX_VALUE;
@@ -26,29 +27,13 @@ final class PriorityOrderTest {
     private EventLoop loop(Pct pct, long seed) {
         happened.clear();
         lateness.clear();
-        Lines lines = new Lines() {
-            @Override
-            public long line(long head) {
-                return Character.isUpperCase((char) head) ? 1 : NONE;
-            }
-
-            @Override
-            public int node(long head) {
-                return (int) head;
-            }
-
-            @Override
-            public long identity(int node) {
-                return node;
-            }
-        };
-        PriorityOrder order = new PriorityOrder(pct, Mix.mix64(seed), lines);
+        PriorityOrder order = new PriorityOrder(pct, Mix.mix64(seed), node -> node);
         loop = new EventLoop(order);
         return loop;
     }
 
     private void handle(Event event) {
-        happened.add(String.valueOf((char) event.head()));
+        happened.add(String.valueOf((char) event.identity()));
         lateness.add(loop.now() - event.at());
         if (event.payload() instanceof Runnable effect) {
             effect.run();
@@ -56,7 +41,8 @@ final class PriorityOrderTest {
     }
 
     private void event(char name, long at, Runnable effect) {
-        loop.schedule(at, name, at, 0, 0, effect);
+        boolean isTimer = Character.isUpperCase(name);
+        loop.schedule(at, isTimer ? EventKind.TIMER : EventKind.MESSAGE, isTimer ? 0 : name, 0, name, effect);
     }
 
     private void event(char name, long at) {
@@ -151,28 +137,13 @@ final class PriorityOrderTest {
     @Test
     void eventsContinueTheChainOfTheirCause() {
         loop(pct(1, 3, 100), 1);
-        PriorityOrder order = new PriorityOrder(pct(1, 3, 100), 1, new Lines() {
-            @Override
-            public long line(long head) {
-                return NONE;
-            }
-
-            @Override
-            public int node(long head) {
-                return (int) head;
-            }
-
-            @Override
-            public long identity(int node) {
-                return node;
-            }
-        });
+        PriorityOrder order = new PriorityOrder(pct(1, 3, 100), 1, node -> node);
         EventLoop own = new EventLoop(order);
-        own.schedule(0, 0, 0, 0, 0, "first");
+        own.schedule(0, EventKind.MESSAGE, 0, 0, 0, "first");
         own.run(
                 event -> {
-                    if (event.head() < 5) {
-                        own.schedule(own.now() + 1, event.head() + 1, 0, 0, 0, "next");
+                    if (event.node() < 5) {
+                        own.schedule(own.now() + 1, EventKind.MESSAGE, event.node() + 1, 0, 0, "next");
                     }
                 },
                 100,

@@ -46,7 +46,7 @@ public record ConcurrentClients(int clients, int operations, Probability crashes
         return new Run(this, object, seed).history();
     }
 
-    /** One run. Its events are the steps of the clients; the head of an event is the number of the client. */
+    /** One run. The steps of its clients are actions on the agenda of an event loop. */
     private static final class Run {
         private final ConcurrentClients setup;
         private final AtomicObject object;
