@@ -26,6 +26,10 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Progress pr
 
     private record Known(Scenario scenario, List<CheckVerdict> checks, List<ProcessExit> exits) {}
 
+    ControlRun(RunSetup setup) {
+        this(setup.scenario, setup.seed, !setup.faults().executed().isEmpty(), setup.options.progress());
+    }
+
     /** Returns the control run's first failed check, or else its first inconclusive check; empty if it passes. */
     Optional<CheckVerdict> objection() {
         List<CheckVerdict> checks = run().checks();

@@ -58,10 +58,11 @@ final class FaultReport {
                 : fault.reason();
     }
 
-    /** Returns the faults and named messages of a scenario that never occurred or had no effect. */
-    static List<FaultWarning> warnings(Scenario scenario, FaultInjector faults, Simulation simulation) {
-        boolean isComplete =
-                scenario.system().hasServices() ? !faults.core().isEmpty() : simulation.now() >= scenario.duration();
+    /** Returns the faults and named messages of a scenario that never occurred or had no effect. A run is complete if all faults had their time. */
+    static List<FaultWarning> warnings(RunSetup setup, boolean isComplete) {
+        Scenario scenario = setup.scenario;
+        FaultInjector faults = setup.faults();
+        Simulation simulation = setup.simulation();
         List<FaultWarning> warnings = new ArrayList<>();
         for (IneffectiveFault fault : faults.ineffective(isComplete)) {
             warnings.add(new FaultWarning(

@@ -19,7 +19,6 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.network.Delivery;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.request.RequestLedger;
-import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.trace.TraceHeader;
@@ -35,43 +34,27 @@ import org.jspecify.annotations.Nullable;
 @API(status = STABLE, since = "0.2.0")
 public final class FinishedRun {
     private final RunResult result;
-    private final Simulation simulation;
     private final TraceHeader header;
-    private final @Nullable SimulationException broken;
-    private final long tracedBeforeReseeding;
-    private final FaultInjector faults;
-    private final Cluster cluster;
-    private final Scenario scenario;
-    private final List<NodeLog.Line> log;
+    private final RunSetup setup;
     private final RequestMetrics requests;
+    private final Simulation simulation;
+    private final FaultInjector faults;
+    private final Scenario scenario;
 
-    FinishedRun(
-            RunResult result,
-            Simulation simulation,
-            TraceHeader header,
-            @Nullable SimulationException broken,
-            long tracedBeforeReseeding,
-            FaultInjector faults,
-            Cluster cluster,
-            Scenario scenario,
-            List<NodeLog.Line> log,
-            RequestMetrics requests) {
-        this.requests = requests;
-        this.log = log;
+    FinishedRun(RunResult result, TraceHeader header, RunSetup setup, RequestMetrics requests) {
         this.result = result;
-        this.simulation = simulation;
         this.header = header;
-        this.broken = broken;
-        this.tracedBeforeReseeding = tracedBeforeReseeding;
-        this.faults = faults;
-        this.cluster = cluster;
-        this.scenario = scenario;
+        this.setup = setup;
+        this.requests = requests;
+        simulation = setup.simulation();
+        faults = setup.faults();
+        scenario = setup.scenario;
     }
 
     /** Returns what the programs of a native system have printed. */
     @API(status = API.Status.INTERNAL)
     public List<NodeLog.Line> log() {
-        return log;
+        return setup.mergedLog(result);
     }
 
     /** Returns the result. */
@@ -137,7 +120,7 @@ public final class FinishedRun {
      * occurred without virtual time advancing.
      */
     public @Nullable SimulationException broken() {
-        return broken;
+        return setup.broken();
     }
 
     /** Returns the operations of the clients and their results. */
@@ -152,9 +135,7 @@ public final class FinishedRun {
 
     /** Returns the operations after the warm-up. */
     public List<Operation> measuredOperations() {
-        return simulation.history().operations().stream()
-                .filter(operation -> operation.intendedAt() >= scenario.warmUp())
-                .toList();
+        return setup.measuredOperations();
     }
 
     /**
@@ -178,7 +159,7 @@ public final class FinishedRun {
     /** Returns the values of all metrics, given a counter that observed the run. */
     @API(status = API.Status.INTERNAL)
     public RunMetrics metrics(NoteCounter observer) {
-        return new RunMetrics(scenario, simulation, cluster, requests, observer, balance(), result.lock());
+        return new RunMetrics(scenario, simulation, setup.cluster(), requests, observer, balance(), result.lock());
     }
 
     /** Returns the number of acknowledged writes that the cluster no longer has; empty if the system does not count them. */
@@ -201,12 +182,12 @@ public final class FinishedRun {
     /** Measures the requests that a load balancer sent to each server since a virtual time in nanoseconds. */
     @API(status = API.Status.INTERNAL)
     public List<BackendLoad> backendsSince(long from) {
-        return cluster.backends(from);
+        return setup.cluster().backends(from);
     }
 
     /** Measures the load balance of the ring, even in a run without {@link RunOptions#reports}; null if the system has no ring. */
     public @Nullable LoadBalance balance() {
-        return cluster.balance();
+        return setup.cluster().balance();
     }
 
     /** Returns the message counts by type. */
@@ -252,7 +233,7 @@ public final class FinishedRun {
 
     /** Returns the last traced event before the run was reseeded; 0 if it was not reseeded or not traced. */
     public long tracedBeforeReseeding() {
-        return tracedBeforeReseeding;
+        return setup.tracedBeforeReseeding();
     }
 
     /**

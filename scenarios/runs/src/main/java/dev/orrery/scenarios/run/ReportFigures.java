@@ -66,9 +66,6 @@ record ReportFigures(
         Simulation simulation = stage.simulation();
         History history = simulation.history();
         long end = simulation.now();
-        List<Operation> measured = history.operations().stream()
-                .filter(operation -> operation.intendedAt() >= scenario.warmUp())
-                .toList();
         ExecutedPlan plan = FaultReport.of(stage.faults(), simulation);
         OutageContext context = new OutageContext(stage.reports().reports(), stage.stallReason(), stage.retries());
         CapacityReport capacity = new CapacityReport(scenario, simulation);
@@ -81,7 +78,7 @@ record ReportFigures(
         }
         notices.addAll(capacity.notices());
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
-            cost(scenario, stage, measured).ifPresent(notices::add);
+            cost(scenario, stage, stage.measuredOperations()).ifPresent(notices::add);
         }
         // This latency is about operations, so it omits the skips of a job, which succeed only as requests.
         RequestLedger operations = requests.ledger()

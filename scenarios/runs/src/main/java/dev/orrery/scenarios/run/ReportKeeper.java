@@ -81,20 +81,8 @@ final class ReportKeeper implements Observer {
         return new NodeReports(roles, states);
     }
 
-    /** Returns a notice about servers that both called themselves leader for long; null if there were none. */
-    @Nullable
-    String severalLeaders() {
-        return simulation == null ? null : leaders.notice(simulation.now());
-    }
-
-    /** Returns a notice about clients that both called themselves holder of the lock for long; null if there were none. */
-    @Nullable
-    String severalHolders() {
-        return simulation == null ? null : holders.notice(simulation.now());
-    }
-
-    /** Returns notices about everything that was left out. */
-    List<String> notices() {
+    /** Returns notices about omitted reports, and about nodes that shared an exclusive role before a time in nanoseconds. */
+    List<String> notices(boolean isOneGroup, long end) {
         List<String> notices = new ArrayList<>();
         if (rolesLeftOut > 0) {
             notices.add("the last " + rolesLeftOut + " role changes are omitted: a result stores at most "
@@ -108,6 +96,11 @@ final class ReportKeeper implements Observer {
             notices.add(thinned + (thinned == 1 ? " state series was" : " state series were")
                     + " downsampled to at most " + StateSeries.CAPACITY + " points");
         }
+        // Separate groups each elect their own leader.
+        if (isOneGroup) {
+            leaders.notice(end).ifPresent(notices::add);
+        }
+        holders.notice(end).ifPresent(notices::add);
         return notices;
     }
 }

@@ -7,9 +7,9 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** The times at which several nodes had a role that only one of them should have: one did not know that it was replaced. */
 final class RoleOverlap implements Observer {
@@ -94,9 +94,8 @@ final class RoleOverlap implements Observer {
                 .reduce(0, Math::max);
     }
 
-    /** Returns a notice about the longest overlap until the end of a run; null if all were short. */
-    @Nullable
-    String notice(long end) {
+    /** Returns a notice about the longest overlap until the end of a run; empty if all were short. */
+    Optional<String> notice(long end) {
         long longest = longest(0, end);
         return overlaps.stream()
                 .filter(overlap -> longest >= NOTICED_NANOS && overlap.within(0, end) == longest)
@@ -105,7 +104,6 @@ final class RoleOverlap implements Observer {
                         + OperationText.list(List.copyOf(overlap.nodes()))
                         + (overlap.nodes().size() == 2 ? " both" : "")
                         + RunResult.AT_ONCE + overlap.role() + " for " + Durations.brief(longest) + ", starting at "
-                        + Durations.brief(overlap.from()))
-                .orElse(null);
+                        + Durations.brief(overlap.from()));
     }
 }

@@ -1,8 +1,9 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.SystemSpec;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.RunOptions.Reseeding;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
@@ -20,6 +21,8 @@ import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.HistoryRequests;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.history.Provenance;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
@@ -35,12 +38,12 @@ import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.RetryLog;
 import dev.orrery.sim.workload.Workload;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -49,9 +52,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The set-up of one run: the simulation with its servers, clients, faults, checks and observers. */
 final class RunSetup {
-    private final Scenario scenario;
-    private final Seed seed;
-    private final RunOptions options;
+    final Scenario scenario;
+    final Seed seed;
+    final RunOptions options;
     private final boolean hasEarlierDefaults;
     private final Simulation simulation;
     private final Cluster cluster;
@@ -60,13 +63,9 @@ final class RunSetup {
     private final NoteCounter notes;
     private final ReportKeeper reports = new ReportKeeper();
     private final FaultInjector faults;
-    private final @Nullable Stage scripted;
+    final CrashRule crashRule;
     final NodeLog log = new NodeLog();
     final OperationSteps operationSteps;
-
-    /** The phases of a scenario with services, once they have started; otherwise null. */
-    @Nullable
-    ServiceRun services;
 
     private Supplier<List<NodeId>> clients = List::of;
     private Map<Integer, Long> workStarts = Collections.emptyMap();
@@ -77,6 +76,7 @@ final class RunSetup {
     private @Nullable SimulationException broken;
     private long tracedBeforeReseeding;
     private boolean isCancelled;
+    private boolean keepsLog;
 
     /** Creates a simulation without nodes. */
     RunSetup(Scenario scenario, Seed seed, RunOptions options, boolean hasEarlierDefaults) {
@@ -100,10 +100,9 @@ final class RunSetup {
         cluster = scenario.system().cluster();
         notes = new NoteCounter(scenario.goals(), scenario.thresholds());
         observe();
-        faults = new FaultInjector(
-                scenario.system().hasServices() ? FaultPlan.NONE : scenario.faults(), simulation, this::addServer);
+        faults = new FaultInjector(FaultPlan.NONE, simulation, this::addServer);
         faults.electorates(cluster::electorates);
-        scripted = cluster instanceof Script ? new Stage(simulation, faults, options.progress()) : null;
+        crashRule = new CrashRule(simulation, faults);
     }
 
     /**
@@ -134,8 +133,19 @@ final class RunSetup {
                 : scrutiny;
     }
 
-    /** Adds the invariants, then the servers and clients. */
-    private void fill() {
+    /** Stores the workload and its checks in the history, so that it can be checked again without the scenario. */
+    void recordProvenance() {
+        WorkloadSpec workload = scenario.workload();
+        Map<String, String> chosen = workload.options().texts();
+        workload.provider().options().forEach(option -> chosen.remove(option.name(), option.initial()));
+        List<String> checks = scenario.checks().stream()
+                .filter(Check.OnHistory.class::isInstance)
+                .map(Check::name)
+                .toList();
+        simulation.history().setProvenance(new Provenance(workload.provider().name(), chosen, checks));
+    }
+
+    void addInvariants() {
         for (Check check : scenario.checks()) {
             if (check instanceof Check.OnNodes onNodes) {
                 Invariant invariant = onNodes.make().get();
@@ -148,6 +158,9 @@ final class RunSetup {
                 }
             }
         }
+    }
+
+    void addServers() {
         scenario.system().nodes().forEach(server -> simulation.announce(server.name(), server.zone()));
         cluster.services().keySet().forEach(service -> simulation.announce(service, null));
         boolean hasOwnServers = scenario.system().nodes().stream()
@@ -174,6 +187,9 @@ final class RunSetup {
                 faults.service(service);
             }
         });
+    }
+
+    void addClients() {
         Workload workload = scenario.workload().workload(scenario.duration());
         Clients asking = Clients.add(
                 simulation,
@@ -235,28 +251,28 @@ final class RunSetup {
     }
 
     private void observe() {
-        List<Observer> observers = new ArrayList<>(List.of(cluster.observer()));
+        simulation.observe(cluster.observer());
         if (!notes.isEmpty()) {
-            observers.add(notes);
+            simulation.observe(notes);
         }
         if (options.reports()) {
-            observers.add(cluster.recorder());
-            observers.add(reports);
-        }
-        if (keepsLog()) {
-            observers.add(log);
+            simulation.observe(cluster.recorder());
+            simulation.observe(reports);
         }
         Observer other = options.observer();
         if (other != null) {
-            observers.add(other);
+            simulation.observe(other);
         }
-        observers.forEach(simulation::observe);
     }
 
-    /** Returns whether the output of programs is recorded. The verdict on services quotes it. */
-    boolean keepsLog() {
-        return scenario.system().hasServices()
-                || (options.reports() && scenario.system().isNative());
+    /** Records the output of programs from now on. */
+    void keepLog() {
+        keepsLog = true;
+        simulation.observe(log);
+    }
+
+    List<NodeLog.Line> mergedLog(RunResult result) {
+        return keepsLog ? log.merged(faults.executed(), result) : List.of();
     }
 
     private long skew(String node) {
@@ -271,10 +287,10 @@ final class RunSetup {
         return min == max ? min : min + new RandomStream(seed.key(stream)).below(max - min + 1);
     }
 
-    /** Starts all nodes, and runs until the end, an interruption, or an exception of the system. */
-    RunEnd play() {
+    /** Plays the run, and ends its processes even if one of them throws. */
+    RunEnd play(RunKind kind) {
         try {
-            RunEnd end = scripted == null ? playScenario() : scripted.play((Script) cluster);
+            RunEnd end = kind.play();
             simulation.end();
             return end;
         } catch (SimulationException thrown) {
@@ -284,27 +300,17 @@ final class RunSetup {
         }
     }
 
-    private RunEnd playScenario() {
-        if (cluster instanceof ServiceCluster programs) {
-            services = new ServiceRun(scenario, programs, this);
-            return services.play();
-        }
-        fill();
+    RunEnd runForDuration() {
         Reseeding reseeding = options.reseeding();
         if (reseeding != null) {
             simulation.runToEvent(reseeding.afterEvent(), scenario.duration());
-            tracedBeforeReseeding = traced();
+            Trace trace = simulation.trace();
+            tracedBeforeReseeding = trace == null ? 0 : trace.last();
             simulation.reseed(reseeding.seed());
         }
         RunEnd end = simulation.runUntil(scenario.duration(), this::shouldContinue);
         // The final checks of an interrupted run may find a violation, which does not make the run complete.
         return isCancelled ? RunEnd.INTERRUPTED : end;
-    }
-
-    /** Returns the stage of the script that drives the run; null if the scenario drives it. */
-    @Nullable
-    Stage scripted() {
-        return scripted;
     }
 
     /** Lets all processes release what they hold outside the simulation. What they throw now follows from the first failure. */
@@ -320,11 +326,6 @@ final class RunSetup {
         options.progress().report(Math.min(simulation.now(), scenario.duration()), scenario.duration());
         isCancelled = options.progress().isCancelled();
         return !isCancelled && simulation.digest().events() < options.maxEvents();
-    }
-
-    private long traced() {
-        Trace trace = simulation.trace();
-        return trace == null ? 0 : trace.last();
     }
 
     /** Returns the last traced event before the run was reseeded; 0 if it was not reseeded or not traced. */
@@ -358,11 +359,7 @@ final class RunSetup {
 
     /** Returns the invariant of that name. */
     Invariant invariant(String check) {
-        Invariant invariant = invariants.get(check);
-        if (invariant == null) {
-            throw new IllegalArgumentException("no invariant is named " + check);
-        }
-        return invariant;
+        return Objects.requireNonNull(invariants.get(check), check);
     }
 
     FaultInjector faults() {
@@ -379,13 +376,24 @@ final class RunSetup {
     }
 
     /** Collects the requests of the finished run, measured from the end of the warm-up. Call this once. */
-    RequestLedger closeLedger() {
+    RequestMetrics requests(boolean isScheduledJob) {
         long end = simulation.now();
-        return (ledger == null
-                        ? RequestLedger.of(
-                                HistoryRequests.of(simulation.history().operations(), end), end)
-                        : ledger.get())
-                .between(scenario.warmUp(), end);
+        RequestLedger all = ledger == null
+                ? RequestLedger.of(HistoryRequests.of(simulation.history().operations(), end), end)
+                : ledger.get();
+        RequestLedger measured = all.between(scenario.warmUp(), end);
+        return new RequestMetrics(
+                isScheduledJob ? JobSkips.asSuccesses(measured, faults.effective()) : measured,
+                simulation.history(),
+                waiting(),
+                isScheduledJob);
+    }
+
+    /** Returns the operations that were due after the warm-up. */
+    List<Operation> measuredOperations() {
+        return simulation.history().operations().stream()
+                .filter(operation -> operation.intendedAt() >= scenario.warmUp())
+                .toList();
     }
 
     WaitingRequests waiting() {

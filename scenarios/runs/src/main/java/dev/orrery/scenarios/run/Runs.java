@@ -2,9 +2,6 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.ClientZones;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceSystem;
-import dev.orrery.scenarios.StandingCheck;
-import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -21,25 +18,16 @@ import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.RunResult.Versions;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.SimulationException;
-import dev.orrery.sim.check.Availability;
-import dev.orrery.sim.check.Check;
-import dev.orrery.sim.check.Convergence;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.engine.Digest;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LockUsage;
-import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Provenance;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
-import dev.orrery.sim.system.SetupException;
-import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.TraceExecutor;
 import dev.orrery.sim.trace.TraceHeader;
 import java.util.ArrayList;
@@ -52,14 +40,13 @@ import org.jspecify.annotations.Nullable;
 /** Runs a scenario with a seed. */
 public final class Runs {
     private static final String VERSION = Version.current().stamp();
-    private static final String AVAILABILITY = StandingCheck.AVAILABILITY.text();
-    private static final String CONVERGENCE = StandingCheck.CONVERGENCE.text();
 
     private final Subject subject;
     private final Scenario scenario;
     private final Seed seed;
     private final RunOptions options;
     private final RunSetup stage;
+    private final RunKind kind;
 
     private Runs(Subject subject, Seed seed, RunOptions options) {
         this.subject = subject;
@@ -67,6 +54,7 @@ public final class Runs {
         this.seed = seed;
         this.options = options;
         this.stage = new RunSetup(scenario, seed, options, EarlierDefaults.applyTo(subject.text()));
+        this.kind = RunKind.of(stage);
     }
 
     /**
@@ -76,13 +64,7 @@ public final class Runs {
      * @throws java.io.UncheckedIOException if the trace is streamed and cannot be written
      */
     public static FinishedRun run(Subject subject, Seed seed, RunOptions options) {
-        Scenario scenario = subject.scenario();
-        if (scenario.system().hasServices()
-                && (scenario.hunt() || !scenario.schedule().equals(Schedule.TIME))) {
-            throw new SetupException(
-                    "a scenario with services supports neither a hunt nor another scheduler: use 'nemesis' and more seeds",
-                    /* isUnsupported= */ false);
-        }
+        ServiceRun.rejectUnsupported(subject.scenario());
         return new Runs(subject, seed, options).run();
     }
 
@@ -102,8 +84,9 @@ public final class Runs {
         if (options.recording() instanceof Recording.Stream stream) {
             simulation.streamTrace(header, stream.out(), writing);
         }
-        RunEnd end = stage.play();
+        RunEnd end = stage.play(kind);
         stage.faults().markInHistory();
+        tellPlaces(simulation.history(), stage.witness());
         LockUsage lock = scenario.workload()
                 .provider()
                 .lockUsage(
@@ -111,42 +94,18 @@ public final class Runs {
                         simulation.history(),
                         stage.cluster().lockTerms(),
                         simulation.now());
-        RequestMetrics requests = new RequestMetrics(
-                lock instanceof JobRuns
-                        ? JobSkips.asSuccesses(
-                                stage.closeLedger(), stage.faults().effective())
-                        : stage.closeLedger(),
-                simulation.history(),
-                stage.waiting(),
-                lock instanceof JobRuns);
-        RunResult result = result(end, began, requests, lock);
+        RequestMetrics requests = stage.requests(lock instanceof JobRuns);
+        Verdicts verdicts = new Verdicts(stage, end == RunEnd.INTERRUPTED);
+        RunResult result = result(end, began, verdicts, requests, lock);
         if (options.recording() instanceof Recording.Stream) {
             simulation.endTrace();
         }
-        return new FinishedRun(
-                result,
-                simulation,
-                header,
-                stage.broken(),
-                stage.tracedBeforeReseeding(),
-                stage.faults(),
-                stage.cluster(),
-                scenario,
-                stage.keepsLog() ? stage.log.merged(stage.faults().executed(), result) : List.of(),
-                requests);
+        return new FinishedRun(result, header, stage, requests);
     }
 
     private TraceHeader header() {
         List<String> nodes = new ArrayList<>(names(scenario.system().servers()));
-        if (scenario.system().hasServices()) {
-            nodes.add(ServiceSystem.TEST);
-        }
-        int clients = stage.scripted() == null && !scenario.system().hasServices()
-                ? scenario.workload().load().clients()
-                : 0;
-        for (int client = 1; client <= clients; client++) {
-            nodes.add("c" + client);
-        }
+        nodes.addAll(kind.plannedClients());
         return new TraceHeader(VERSION, scenario.name(), subject.sha256(), seed, nodes, settings(), subject.text());
     }
 
@@ -166,21 +125,14 @@ public final class Runs {
             settings.put("events", pct.events());
             settings.put("window", pct.window());
         }
-        List<String> zones = clientZones();
-        if (!zones.isEmpty()) {
-            settings.put("clientZones", zones);
+        ClientZones zones = scenario.workload().zones();
+        if (!zones.equals(ClientZones.NONE)) {
+            int clients = scenario.workload().load().clients();
+            settings.put(
+                    "clientZones",
+                    IntStream.range(0, clients).mapToObj(zones::zoneOf).toList());
         }
         return settings;
-    }
-
-    /** Returns the zone of each client, in their order; empty if they are in none. */
-    private List<String> clientZones() {
-        ClientZones zones = scenario.workload().zones();
-        return zones.equals(ClientZones.NONE)
-                ? List.of()
-                : IntStream.range(0, scenario.workload().load().clients())
-                        .mapToObj(zones::zoneOf)
-                        .toList();
     }
 
     /** Adds the reported linearization points to the history, so that later checks can use them too. */
@@ -193,46 +145,11 @@ public final class Runs {
         }
     }
 
-    /** Returns the workload and its checks, with which the history can be checked again without the scenario. */
-    private Provenance provenance() {
-        WorkloadSpec workload = scenario.workload();
-        Map<String, String> chosen = workload.options().texts();
-        workload.provider().options().forEach(option -> chosen.remove(option.name(), option.initial()));
-        List<String> checks = scenario.checks().stream()
-                .filter(Check.OnHistory.class::isInstance)
-                .map(Check::name)
-                .toList();
-        return new Provenance(workload.provider().name(), chosen, checks);
-    }
-
-    private RunResult result(RunEnd end, long began, RequestMetrics requests, @Nullable LockUsage lock) {
+    private RunResult result(
+            RunEnd end, long began, Verdicts verdicts, RequestMetrics requests, @Nullable LockUsage lock) {
         Simulation simulation = stage.simulation();
-        Verdicts verdicts = new Verdicts(
-                simulation,
-                stage.cluster(),
-                end == RunEnd.INTERRUPTED,
-                stage.witness(),
-                stage.operationSteps,
-                options.progress());
-        tellPlaces(simulation.history(), stage.witness());
-        if (stage.services == null) {
-            simulation.history().setProvenance(provenance());
-        }
-        List<String> notices = new ArrayList<>(stage.reports().notices());
-        String severalLeaders = stage.reports().severalLeaders();
-        if (severalLeaders != null && RunMetrics.isOneGroup(stage.cluster())) {
-            notices.add(severalLeaders);
-        }
-        String severalHolders = stage.reports().severalHolders();
-        if (severalHolders != null) {
-            notices.add(severalHolders);
-        }
-        String exits = new ExitReasons(simulation.exits()).between(0, simulation.now());
-        if (exits != null && stage.services == null) {
-            notices.add(exits);
-        }
-        List<CheckVerdict> checks = checks(verdicts, requests.ledger());
-        OperationCounts operations = OperationCounts.of(simulation.history());
+        List<String> notices = notices();
+        List<CheckVerdict> checks = kind.checks(verdicts, requests.ledger());
         ReportFigures figures = options.reports() ? ReportFigures.of(scenario, stage, requests) : ReportFigures.NONE;
         notices.addAll(figures.notices());
         boolean needsBalance = options.reports()
@@ -247,18 +164,13 @@ public final class Runs {
         } else if (!scenario.thresholds().isEmpty()) {
             notices.add(RunResult.THRESHOLDS_SKIPPED);
         }
-        RunOutcome outcome = outcome(checks, thresholds, operations, verdicts.interrupted());
+        String expected = scenario.expectedFailure().orElse(RunOutcome.PASS);
+        RunOutcome outcome = kind.outcome(checks, thresholds, expected, verdicts.interrupted());
         List<FaultWarning> warnings = new ArrayList<>();
         // A hunt draws its faults and clients at random, so the scenario's author has nothing to fix.
         if (!subject.scenario().hunt()) {
             warnings.addAll(SettingWarnings.of(scenario, stage, requests.ledger(), outcome.verdict()));
-            warnings.addAll(FaultReport.warnings(scenario, stage.faults(), simulation));
-        }
-        if (stage.services != null) {
-            for (FaultWarning specific : new ServiceVerdicts(scenario, stage.services, stage).warnings()) {
-                warnings.removeIf(general -> general.key().equals(specific.key()));
-                warnings.add(specific);
-            }
+            warnings.addAll(kind.warnings());
         }
         warnings.addAll(figures.plan().warnings(FaultWarning.Topic.STEP));
         return new RunResult(
@@ -275,7 +187,7 @@ public final class Runs {
                 extent(began),
                 systemFacts(),
                 checks,
-                operations,
+                OperationCounts.of(simulation.history()),
                 figures.latency(),
                 figures.outages(),
                 figures.zones(),
@@ -298,89 +210,14 @@ public final class Runs {
                 options.reports() ? RequestFigures.of(requests.ledger()) : RequestFigures.counting(requests.ledger()));
     }
 
-    private RunOutcome outcome(
-            List<CheckVerdict> checks, List<Threshold> thresholds, OperationCounts operations, boolean interrupted) {
-        String expected = scenario.expectedFailure().orElse(RunOutcome.PASS);
-        if (stage.services != null) {
-            return RunOutcome.ofServices(checks, expected, interrupted);
-        }
-        return stage.scripted() == null
-                ? RunOutcome.of(checks, thresholds, operations, expected, interrupted)
-                : RunOutcome.ofScript(checks, interrupted);
-    }
-
-    private List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {
-        Stage scripted = stage.scripted();
-        if (scripted != null) {
-            return List.of(scripted.verdict());
-        }
-        List<CheckVerdict> checks = new ArrayList<>();
-        SimulationException broken = stage.broken();
-        if (broken != null) {
-            CheckVerdict thrown = verdicts.of(StandingCheck.NO_EXCEPTION.text(), broken);
-            // Only one thread of a native program runs at a time, so a correct spin lock looks like an infinite loop.
-            boolean maySpin =
-                    scenario.system().isNative() && thrown.message().contains("spin until another thread acts");
-            checks.add(maySpin ? Verdicts.unknown(StandingCheck.PROGRAMS_RUN.text(), thrown.message()) : thrown);
-        }
-        for (Check check : scenario.checks()) {
-            if (check instanceof Check.OnNodes onNodes) {
-                checks.add(verdicts.of(onNodes, stage.invariant(check.name())));
-            } else if (check instanceof Check.OnHistory onHistory) {
-                checks.add(verdicts.of(check.name(), onHistory.make().get()));
-            }
-        }
-        if (stage.services != null) {
-            checks.addAll(new ServiceVerdicts(scenario, stage.services, stage).checks(control(), verdicts));
-            return checks;
-        }
-        if (scenario.system().isNative() || stage.simulation().exits().stream().anyMatch(exit -> exit.status() != 0)) {
-            new ProgramFailures(
-                            scenario.system(), stage.simulation(), new CrashRule(stage.simulation(), stage.faults()))
-                    .verdict(control(), verdicts)
-                    .ifPresent(checks::add);
-        }
-        Heal heal = scenario.faults().heal();
-        if (heal != null) {
-            checks.add(availability(heal, verdicts, ledger));
-            if (scenario.system().provider().converges()) {
-                checks.add(convergence(heal, verdicts));
-            }
-        }
-        return checks;
-    }
-
-    private ControlRun control() {
-        return new ControlRun(scenario, seed, !stage.faults().executed().isEmpty(), options.progress());
-    }
-
-    private CheckVerdict availability(Heal heal, Verdicts verdicts, RequestLedger ledger) {
+    private List<String> notices() {
         long now = stage.simulation().now();
-        if (now < heal.at()) {
-            return Verdicts.unknown(AVAILABILITY, "the run ended before the heal at " + Durations.format(heal.at()));
+        List<String> notices = stage.reports().notices(RunMetrics.isOneGroup(stage.cluster()), now);
+        String exits = new ExitReasons(stage.simulation().exits()).between(0, now);
+        if (exits != null && !kind.describesExits()) {
+            notices.add(exits);
         }
-        return verdicts.of(
-                AVAILABILITY,
-                new Availability(
-                        heal.at(),
-                        heal.convergeWithin(),
-                        now,
-                        stage.stallReason(),
-                        stage.waiting().of(ledger)));
-    }
-
-    private CheckVerdict convergence(Heal heal, Verdicts verdicts) {
-        long now = stage.simulation().now();
-        if (now < heal.at()) {
-            return Verdicts.unknown(CONVERGENCE, "the run ended before the heal at " + Durations.format(heal.at()));
-        }
-        return verdicts.of(
-                CONVERGENCE,
-                new Convergence(
-                        heal.at(),
-                        heal.convergeWithin(),
-                        now,
-                        stage.cluster().disagreements(stage.faults().core())));
+        return notices;
     }
 
     private Extent extent(long began) {
@@ -391,10 +228,7 @@ public final class Runs {
     private SystemFacts systemFacts() {
         return new SystemFacts(
                 scenario.system().provider().name(),
-                names(
-                        stage.scripted() == null && stage.services == null
-                                ? scenario.system().servers()
-                                : stage.simulation().nodes()),
+                names(kind.systemNodes()),
                 names(stage.clients()),
                 scenario.system().options().texts());
     }

@@ -4,6 +4,10 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.ClockFault;
@@ -13,7 +17,10 @@ import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.service.Service;
+import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.time.Durations;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,7 +32,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The phases of a run with services: start them, run the test during the faults, heal, wait for the recovery, and verify. Times are in nanoseconds. */
-final class ServiceRun {
+final class ServiceRun implements RunKind {
     /** The interval at which the run looks at its programs. */
     private static final long POLL_NANOS = 100_000_000;
 
@@ -67,19 +74,64 @@ final class ServiceRun {
     /** The exits after the test had passed. */
     List<ProcessExit> lateExits = List.of();
 
-    ServiceRun(Scenario scenario, ServiceCluster cluster, RunSetup setup) {
-        this.scenario = scenario;
+    ServiceRun(RunSetup setup, ServiceCluster cluster) {
+        scenario = setup.scenario;
         this.cluster = cluster;
         this.setup = setup;
         system = ServiceSystem.of(scenario).orElseThrow();
         simulation = setup.simulation();
         faults = setup.faults();
-        rule = new CrashRule(simulation, faults);
+        rule = setup.crashRule;
         timeout = system.test().timeout();
     }
 
+    /** Rejects settings that the command line can add to any scenario, but that services do not support. */
+    static void rejectUnsupported(Scenario scenario) {
+        if (scenario.system().hasServices()
+                && (scenario.hunt() || !scenario.schedule().equals(Schedule.TIME))) {
+            throw new SetupException(
+                    "a scenario with services supports neither a hunt nor another scheduler: use 'nemesis' and more seeds",
+                    /* isUnsupported= */ false);
+        }
+    }
+
+    @Override
+    public List<String> plannedClients() {
+        return List.of(ServiceSystem.TEST);
+    }
+
+    @Override
+    public List<NodeId> systemNodes() {
+        return simulation.nodes();
+    }
+
+    @Override
+    public List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {
+        List<CheckVerdict> checks = verdicts.ofScenario();
+        checks.addAll(new ServiceVerdicts(scenario, this, setup).checks(new ControlRun(setup), verdicts));
+        return checks;
+    }
+
+    @Override
+    public RunOutcome outcome(
+            List<CheckVerdict> checks, List<Threshold> thresholds, String expected, boolean interrupted) {
+        return RunOutcome.ofServices(checks, expected, interrupted);
+    }
+
+    @Override
+    public List<FaultWarning> warnings() {
+        return new ServiceVerdicts(scenario, this, setup).warnings();
+    }
+
+    @Override
+    public boolean describesExits() {
+        return true;
+    }
+
     /** Runs the phases. Each returns whether the run continues. */
-    RunEnd play() {
+    @Override
+    public RunEnd play() {
+        setup.keepLog();
         if (startServices() && runDuringFaults() && recover() && verify()) {
             hasTestPassed = true;
             isComplete = staysUp();

@@ -11,7 +11,6 @@ import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.time.Durations;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -110,10 +109,9 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 return failed(PROGRAMS, without.get().message(), excused.get(0).at(), verdicts);
             }
         }
-        CrashRule rule = new CrashRule(setup.simulation(), setup.faults());
         for (ProcessExit exit : exits) {
             boolean isDown = exit.status() == 0 && setup.simulation().hasFinished(exit.node());
-            if (isDown && rule.isAffected(exit, scenario.duration()) && control.exitsLike(exit, 0) == 0) {
+            if (isDown && setup.crashRule.isAffected(exit, scenario.duration()) && control.exitsLike(exit, 0) == 0) {
                 return verdicts.failure(
                         PROGRAMS,
                         exit.node() + " exited with status 0 after a fault, and stays down"
@@ -171,8 +169,10 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
     /** Returns warnings if the test missed most or all of the faults. Computing takes no virtual time, so this happens easily. */
     List<FaultWarning> warnings() {
         String untested = run.isComplete ? passedTest().notExercised() : null;
-        List<FaultWarning> warnings = new ArrayList<>();
+        List<FaultWarning> warnings =
+                FaultReport.warnings(setup, !setup.faults().core().isEmpty());
         if (untested != null) {
+            warnings.removeIf(general -> general.key().equals(FaultWarning.NO_FAULT));
             warnings.add(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", true, untested));
         }
         boolean missesFaults = scenario.faults().nemesis() != null

@@ -52,10 +52,10 @@ public final class Stage {
     private @Nullable SimulationException broken;
     private @Nullable Throwable thrown;
 
-    Stage(Simulation simulation, FaultInjector faults, Progress progress) {
-        this.simulation = simulation;
-        this.faults = faults;
-        this.progress = progress;
+    Stage(RunSetup setup) {
+        simulation = setup.simulation();
+        faults = setup.faults();
+        progress = setup.options.progress();
         simulation.observe(log);
     }
 

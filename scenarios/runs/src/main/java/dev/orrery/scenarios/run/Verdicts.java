@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.BrokenInvariant;
-import dev.orrery.sim.Progress;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.Violation;
@@ -11,11 +11,13 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.Invariant;
-import dev.orrery.sim.check.Witness;
+import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,25 +27,13 @@ final class Verdicts {
     private static final Pattern BY_CLIENT = Pattern.compile("#[0-9]+ by (c[1-9][0-9]{0,5})\\b");
 
     private final Simulation simulation;
-    private final Cluster cluster;
-    private final Witness witness;
-    private final OperationSteps steps;
-    private final Progress progress;
+    private final RunSetup setup;
     private boolean interrupted;
 
-    Verdicts(
-            Simulation simulation,
-            Cluster cluster,
-            boolean interrupted,
-            Witness witness,
-            OperationSteps steps,
-            Progress progress) {
-        this.steps = steps;
-        this.simulation = simulation;
-        this.cluster = cluster;
+    Verdicts(RunSetup setup, boolean interrupted) {
+        this.setup = setup;
+        this.simulation = setup.simulation();
         this.interrupted = interrupted;
-        this.witness = witness;
-        this.progress = progress;
     }
 
     /** Returns whether the run or its checks were interrupted. */
@@ -51,8 +41,35 @@ final class Verdicts {
         return interrupted;
     }
 
+    /** Returns a new list of the verdicts on the exception that ended the run, if any, and on the scenario's checks. */
+    List<CheckVerdict> ofScenario() {
+        List<CheckVerdict> checks = new ArrayList<>();
+        SimulationException broken = setup.broken();
+        if (broken != null) {
+            CheckVerdict thrown = of(StandingCheck.NO_EXCEPTION.text(), broken);
+            boolean maySpin =
+                    setup.scenario.system().isNative() && thrown.message().contains("spin until another thread acts");
+            checks.add(maySpin ? unknown(StandingCheck.PROGRAMS_RUN.text(), thrown.message()) : thrown);
+        }
+        for (Check check : setup.scenario.checks()) {
+            if (check instanceof Check.OnNodes onNodes) {
+                checks.add(of(onNodes, setup.invariant(check.name())));
+            } else if (check instanceof Check.OnHistory onHistory) {
+                checks.add(of(check.name(), onHistory.make().get()));
+            }
+        }
+        return checks;
+    }
+
+    /** Returns the verdict on the time after a heal. The function receives the end of the run in nanoseconds. */
+    CheckVerdict after(Heal heal, StandingCheck name, LongFunction<HistoryCheck> check) {
+        return simulation.now() < heal.at()
+                ? unknown(name.text(), "the run ended before the heal at " + Durations.format(heal.at()))
+                : of(name.text(), check.apply(simulation.now()));
+    }
+
     /** Returns the verdict on an invariant. */
-    CheckVerdict of(Check.OnNodes check, Invariant invariant) {
+    private CheckVerdict of(Check.OnNodes check, Invariant invariant) {
         for (Violation violation : simulation.violations()) {
             if (violation.invariant().equals(invariant.name())) {
                 return new CheckVerdict(
@@ -79,10 +96,12 @@ final class Verdicts {
     }
 
     /** Returns the verdict of a check of the history. */
-    CheckVerdict of(String name, HistoryCheck check) {
+    private CheckVerdict of(String name, HistoryCheck check) {
         @Nullable CheckResult found;
         try {
-            found = interrupted ? null : CancellableCheck.result(check, simulation.history(), witness, progress);
+            found = interrupted
+                    ? null
+                    : CancellableCheck.result(check, simulation.history(), setup.witness(), setup.options.progress());
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             return unknown(name, CheckVerdict.THREW + BrokenInvariant.describe(thrown));
         }
@@ -104,7 +123,7 @@ final class Verdicts {
         if (verdict.verdict() == Verdict.FAIL) {
             Long step = found.operations().isEmpty()
                     ? null
-                    : steps.of(found.operations().get(0));
+                    : setup.operationSteps.of(found.operations().get(0));
             simulation.traceViolation(
                     name,
                     message,
@@ -120,14 +139,14 @@ final class Verdicts {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (Matcher operation = BY_CLIENT.matcher(message); operation.find(); copied = operation.end()) {
-            NodeId server = cluster.serverOf(operation.group(1));
+            NodeId server = setup.cluster().serverOf(operation.group(1));
             text.append(message, copied, operation.end()).append(server == null ? "" : " on " + server.name());
         }
         return text + message.substring(copied);
     }
 
     /** Returns the verdict on a run that an exception has ended. */
-    CheckVerdict of(String name, SimulationException broken) {
+    private CheckVerdict of(String name, SimulationException broken) {
         Throwable thrown = broken.getCause();
         String message = thrown == null ? broken.what() : broken.what() + ":\n" + BrokenInvariant.describe(thrown);
         if (thrown != null && thrown.toString().equals(thrown.getMessage())) {

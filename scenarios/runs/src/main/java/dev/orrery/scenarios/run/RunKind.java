@@ -1,0 +1,49 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.ServiceCluster;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.RequestLedger;
+import java.util.List;
+
+/** The parts of a run that depend on what drives it: a {@link WorkloadRun workload}, the test of {@link ServiceRun services}, or a {@link ScriptRun script}. */
+interface RunKind {
+    /** Chooses the kind of a run whose nodes have not started. */
+    static RunKind of(RunSetup setup) {
+        if (setup.cluster() instanceof Script script) {
+            return new ScriptRun(setup, script, new Stage(setup));
+        }
+        return setup.cluster() instanceof ServiceCluster services
+                ? new ServiceRun(setup, services)
+                : new WorkloadRun(setup);
+    }
+
+    /** Returns the nodes that will send requests, as far as they are known before the run. */
+    List<String> plannedClients();
+
+    /** Starts the nodes and the faults, and runs until the end, an interruption, or an exception of the system. */
+    RunEnd play();
+
+    /** Returns the nodes that the result lists as the system. */
+    List<NodeId> systemNodes();
+
+    /** Judges the run after its end. */
+    List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger);
+
+    /** Combines the verdicts, and compares them with the expectation. */
+    RunOutcome outcome(List<CheckVerdict> checks, List<Threshold> thresholds, String expected, boolean interrupted);
+
+    /** Returns warnings about faults that the run did not test. */
+    default List<FaultWarning> warnings() {
+        return List.of();
+    }
+
+    /** Returns whether its checks describe the exits of processes, which then need no notice. */
+    default boolean describesExits() {
+        return false;
+    }
+}

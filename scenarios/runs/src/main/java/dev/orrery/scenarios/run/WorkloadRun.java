@@ -1,0 +1,87 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.sim.check.Availability;
+import dev.orrery.sim.check.Convergence;
+import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.RequestLedger;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A run in which built-in clients send a workload to the servers for the scenario's duration. */
+record WorkloadRun(RunSetup setup) implements RunKind {
+    @Override
+    public List<String> plannedClients() {
+        return IntStream.rangeClosed(1, setup.scenario.workload().load().clients())
+                .mapToObj(client -> "c" + client)
+                .toList();
+    }
+
+    @Override
+    public RunEnd play() {
+        if (setup.options.reports() && setup.scenario.system().isNative()) {
+            setup.keepLog();
+        }
+        setup.recordProvenance();
+        setup.faults().start(setup.scenario.faults());
+        setup.addInvariants();
+        setup.addServers();
+        setup.addClients();
+        return setup.runForDuration();
+    }
+
+    @Override
+    public List<NodeId> systemNodes() {
+        return setup.scenario.system().servers();
+    }
+
+    @Override
+    public List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {
+        List<CheckVerdict> checks = verdicts.ofScenario();
+        new ProgramFailures(setup.scenario.system(), setup.simulation(), setup.crashRule)
+                .verdict(new ControlRun(setup), verdicts)
+                .ifPresent(checks::add);
+        Heal heal = setup.scenario.faults().heal();
+        if (heal != null) {
+            checks.add(verdicts.after(
+                    heal,
+                    StandingCheck.AVAILABILITY,
+                    now -> new Availability(
+                            heal.at(),
+                            heal.convergeWithin(),
+                            now,
+                            setup.stallReason(),
+                            setup.waiting().of(ledger))));
+            if (setup.scenario.system().provider().converges()) {
+                checks.add(verdicts.after(
+                        heal,
+                        StandingCheck.CONVERGENCE,
+                        now -> new Convergence(
+                                heal.at(),
+                                heal.convergeWithin(),
+                                now,
+                                setup.cluster().disagreements(setup.faults().core()))));
+            }
+        }
+        return checks;
+    }
+
+    @Override
+    public RunOutcome outcome(
+            List<CheckVerdict> checks, List<Threshold> thresholds, String expected, boolean interrupted) {
+        return RunOutcome.of(
+                checks, thresholds, OperationCounts.of(setup.simulation().history()), expected, interrupted);
+    }
+
+    @Override
+    public List<FaultWarning> warnings() {
+        return FaultReport.warnings(setup, setup.simulation().now() >= setup.scenario.duration());
+    }
+}
