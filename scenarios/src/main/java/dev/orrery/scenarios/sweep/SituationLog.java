@@ -154,7 +154,7 @@ final class SituationLog implements Observer {
     /** Returns a hash of the kinds of active faults. */
     private long activeFaults(List<ExecutedFault> faults, long at) {
         return faults.stream()
-                .filter(fault -> fault.at() <= at && (fault.until() == ExecutedFault.NEVER || at < fault.until()))
+                .filter(fault -> fault.at() <= at && at < fault.activeUntil())
                 .map(fault -> fault.planned().fault().kind())
                 .distinct()
                 .mapToLong(this::hash)

@@ -1,5 +1,7 @@
 package dev.orrery.sim.check;
 
+import java.util.List;
+
 /** Formats a number with its noun, for messages. */
 public final class Counted {
 
@@ -27,5 +29,14 @@ public final class Counted {
     /** A frequency, such as {@code 0 times}, {@code once} and {@code 18 times}. */
     public static String times(long count) {
         return count == 1 ? "once" : of(count, "time");
+    }
+
+    /** Returns a list such as {@code n1, n2 and n3}. */
+    public static String listed(List<?> items) {
+        List<String> names = items.stream().map(Object::toString).toList();
+        int last = names.size() - 1;
+        return last < 1
+                ? String.join("", names)
+                : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 }

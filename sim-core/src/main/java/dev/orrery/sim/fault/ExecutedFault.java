@@ -33,4 +33,10 @@ public record ExecutedFault(String id, PlannedFault planned, long at, long until
     public boolean corrupts() {
         return planned.fault().action().behaviour().damage().compareTo(PermanentDamage.Degree.DAMAGED) >= 0;
     }
+
+    /** Returns the end time in virtual nanoseconds, or {@code Long.MAX_VALUE} if the fault did not end. */
+    @API(status = API.Status.INTERNAL)
+    public long activeUntil() {
+        return until == NEVER ? Long.MAX_VALUE : until;
+    }
 }

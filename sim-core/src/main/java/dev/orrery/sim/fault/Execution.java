@@ -1,5 +1,6 @@
 package dev.orrery.sim.fault;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.fault.Resolution.Resolved;
 import dev.orrery.sim.network.LinkSet;
@@ -125,7 +126,7 @@ final class Execution {
         List<NodeId> healed = new ArrayList<>(core);
         healed.addAll(others);
         context.simulation.fault(new TracedFault(
-                "heal", "heal", "the core " + Resolved.names(core) + " is healed", healed, context.simulation.now()));
+                "heal", "heal", "the core " + Counted.listed(core) + " is healed", healed, context.simulation.now()));
         Predicate<NodeId> isHealed = healed::contains;
         for (Occurrence occurrence : List.copyOf(occurrences)) {
             if (occurrence.until == Occurrence.OPEN) {

@@ -31,4 +31,10 @@ public record FaultPlan(
                     "a " + planned.fault().kind() + " is scheduled after the heal");
         }
     }
+
+    /** Returns whether the plan has any planned or random faults. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasFaults() {
+        return !faults.isEmpty() || nemesis != null;
+    }
 }

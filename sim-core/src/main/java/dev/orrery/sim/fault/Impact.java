@@ -1,7 +1,7 @@
 package dev.orrery.sim.fault;
 
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.fault.Resolution.Resolved;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.metrics.Counter;
 import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
@@ -44,7 +44,7 @@ enum Impact {
         LongSupplier after = period == Period.DURING ? fault.untilEnd(total) : total;
         fault.ineffectiveIf(() -> after.getAsLong() > before
                 ? null
-                : absence.replace("%s", Resolved.names(fault.nodes))
+                : absence.replace("%s", Counted.listed(fault.nodes))
                         + (period == Period.DURING ? " during the fault" : " after the fault started"));
     }
 

@@ -3,6 +3,7 @@ package dev.orrery.sim.fault;
 import static dev.orrery.sim.fault.Parameters.require;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.fault.Links.Direction;
 import dev.orrery.sim.fault.Resolution.Resolved;
@@ -186,14 +187,14 @@ public sealed interface NetworkFault extends Fault {
             } else if (direction != Direction.BOTH) {
                 what = describeOneWay(fault);
             } else if (shape == Shape.ISOLATE && fault.nodes().size() == 1 && sides.size() == 2) {
-                what = fault + " is cut off from " + Resolved.names(sides.get(1));
+                what = fault + " is cut off from " + Counted.listed(sides.get(1));
             } else if (sides.size() > 1 && sides.stream().allMatch(side -> side.size() == 1)) {
                 String alone =
-                        Resolved.names(sides.stream().map(side -> side.get(0)).toList());
+                        Counted.listed(sides.stream().map(side -> side.get(0)).toList());
                 what = sides.size() == 2 ? alone + " do not see each other" : "no two of " + alone + " see each other";
             } else {
                 what = sides.stream()
-                        .map(Resolved::names)
+                        .map(Counted::listed)
                         .collect(Collectors.joining(" | ", "the network is split into ", ""));
             }
             return what
@@ -232,8 +233,8 @@ public sealed interface NetworkFault extends Fault {
             }
             boolean to = direction == Direction.TO;
             return byOthers.entrySet().stream()
-                    .map(links -> "from " + Resolved.names(to ? links.getKey() : links.getValue()) + " to "
-                            + Resolved.names(to ? links.getValue() : links.getKey()))
+                    .map(links -> "from " + Counted.listed(to ? links.getKey() : links.getValue()) + " to "
+                            + Counted.listed(to ? links.getValue() : links.getKey()))
                     .collect(Collectors.joining(" and ", "links ", " are cut"));
         }
     }

@@ -9,6 +9,7 @@ import static dev.orrery.sim.fault.RandomFault.ofOne;
 import static dev.orrery.sim.fault.RandomFault.ofSome;
 import static dev.orrery.sim.time.DurationRange.exactly;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.fault.PermanentDamage.Degree;
@@ -160,7 +161,7 @@ public sealed interface ProcessFault extends FaultAction {
             Behaviour kill = behaviour(
                             "kill", " killed" + when + loss, moment, (fault, node) -> fault.simulation.kill(node, disk))
                     .watched(fault -> fault.ineffectiveIf(() -> moment != null && fault.armed == fault.nodes.size()
-                            ? Resolved.names(fault.nodes) + " never reached the crash point "
+                            ? Counted.listed(fault.nodes) + " never reached the crash point "
                                     + moment.name().toLowerCase(Locale.ROOT).replace('_', '-')
                             : null));
             return disk == CrashPolicy.WIPE ? kill.damaging(Degree.WIPED) : kill;
@@ -277,7 +278,7 @@ public sealed interface ProcessFault extends FaultAction {
             Set<String> set = new TreeSet<>();
             fault.nodes.forEach(node -> set.addAll(fault.simulation.timers(node)));
             if (!set.contains(timer)) {
-                fault.ineffectiveIf(() -> "no timer '" + timer + "' was set on " + Resolved.names(fault.nodes)
+                fault.ineffectiveIf(() -> "no timer '" + timer + "' was set on " + Counted.listed(fault.nodes)
                         + (set.isEmpty() ? "" : ", only " + String.join(", ", set)));
             }
         }

@@ -2,12 +2,12 @@ package dev.orrery.sim.fault;
 
 import static org.apiguardian.api.API.Status.INTERNAL;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -50,19 +50,12 @@ final class Resolution {
         /** Returns the names of the nodes, such as {@code n1, n2 and n3}. */
         @Override
         public String toString() {
-            return names(nodes);
+            return Counted.listed(nodes);
         }
 
         /** Returns the names as the subject of a sentence, such as {@code n1 is}. */
         String are() {
             return this + (nodes.size() == 1 ? " is" : " are");
-        }
-
-        /** Returns a list of names, such as {@code n1, n2 and n3}. */
-        static String names(List<NodeId> nodes) {
-            String names = nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
-            int last = names.lastIndexOf(", ");
-            return last < 0 ? names : names.substring(0, last) + " and" + names.substring(last + 1);
         }
     }
 

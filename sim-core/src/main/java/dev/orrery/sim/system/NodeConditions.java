@@ -2,6 +2,7 @@ package dev.orrery.sim.system;
 
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
@@ -163,13 +164,8 @@ public final class NodeConditions implements Observer {
         }
         StringJoiner stopped = new StringJoiner(", ");
         byCondition.forEach((condition, names) ->
-                stopped.add(listed(names) + (names.size() == 1 ? " was " : " were ") + condition));
+                stopped.add(Counted.listed(names) + (names.size() == 1 ? " was " : " were ") + condition));
         return stopped.toString();
-    }
-
-    private static String listed(List<String> names) {
-        int last = names.size() - 1;
-        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
 
     /**

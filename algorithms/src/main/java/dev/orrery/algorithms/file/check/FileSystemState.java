@@ -5,6 +5,7 @@ import dev.orrery.algorithms.file.BlockServer;
 import dev.orrery.algorithms.file.Extent;
 import dev.orrery.algorithms.file.MetadataServer;
 import dev.orrery.algorithms.file.Namespace;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.ArrayDeque;
@@ -125,12 +126,8 @@ public final class FileSystemState {
             }
         });
         List<String> losses = new ArrayList<>();
-        byReason.forEach((reason, nodes) -> {
-            int last = nodes.size() - 1;
-            String names =
-                    last == 0 ? nodes.get(0) : String.join(", ", nodes.subList(0, last)) + " and " + nodes.get(last);
-            losses.add(names + reason.replace("COPIES", last == 0 ? "its replica" : "their replicas"));
-        });
+        byReason.forEach((reason, nodes) -> losses.add(Counted.listed(nodes)
+                + reason.replace("COPIES", nodes.size() == 1 ? "its replica" : "their replicas")));
         return losses;
     }
 

@@ -105,7 +105,7 @@ public final class CoverageLog implements Observer {
                 next = Long.MAX_VALUE;
                 for (int i = 0; i < faults.size(); i++) {
                     ExecutedFault fault = faults.get(i);
-                    long end = fault.until() == ExecutedFault.NEVER ? Long.MAX_VALUE : fault.until();
+                    long end = fault.activeUntil();
                     if (fault.at() > event.at()) {
                         next = Math.min(next, fault.at());
                     } else if (event.at() < end) {

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -80,11 +81,12 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
                 .map(Threshold::name)
                 .toList();
         List<String> checks = failed.subList(0, failed.size() - limits.size());
-        String ofChecks = checks.isEmpty() ? "" : list(checks) + " failed";
+        String ofChecks = checks.isEmpty() ? "" : Counted.listed(checks) + " failed";
         if (limits.isEmpty()) {
             return ofChecks;
         }
-        String ofLimits = list(limits) + (limits.size() == 1 ? " missed its threshold" : " missed their thresholds");
+        String ofLimits =
+                Counted.listed(limits) + (limits.size() == 1 ? " missed its threshold" : " missed their thresholds");
         return checks.isEmpty() ? ofLimits : ofChecks + ", and " + ofLimits;
     }
 
@@ -107,8 +109,8 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
         boolean failedAsExpected = others.removeIf(expect::equals);
         String reason;
         if (!others.isEmpty()) {
-            reason = list(others) + " failed" + (failedAsExpected ? " as well as " + expect : "") + "; only " + expect
-                    + " was expected to fail";
+            reason = Counted.listed(others) + " failed" + (failedAsExpected ? " as well as " + expect : "") + "; only "
+                    + expect + " was expected to fail";
         } else if (failedAsExpected) {
             reason = "";
         } else if (interrupted || unknown.contains(expect) || (verdict == Verdict.INCONCLUSIVE && unknown.isEmpty())) {
@@ -130,11 +132,8 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
         if (checks.isEmpty()) {
             return "nothing was checked";
         }
-        return unknown.isEmpty() ? "" : list(unknown) + (unknown.size() == 1 ? " is" : " are") + " inconclusive";
-    }
-
-    private static String list(List<String> names) {
-        int last = names.size() - 1;
-        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+        return unknown.isEmpty()
+                ? ""
+                : Counted.listed(unknown) + (unknown.size() == 1 ? " is" : " are") + " inconclusive";
     }
 }

@@ -6,7 +6,6 @@ import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.Request;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,8 @@ final class ClientsByZone {
     private ClientsByZone() {}
 
     /** Returns the results of each zone with clients, in alphabetical order. */
-    static List<ZoneFigures> of(History history, List<NodeId> clients, RequestMetrics requests, OutageContext context) {
+    static List<ZoneFigures> of(RunSetup setup, RequestMetrics requests) {
+        History history = setup.simulation().history();
         List<ZoneFigures> figures = new ArrayList<>();
         for (String zone : history.zones()) {
             Predicate<Operation> isHere = operation -> zone.equals(history.zoneOf(operation.client()));
@@ -25,12 +25,12 @@ final class ClientsByZone {
             List<LatencyFigures> latency = LatencyFigures.of(here.ledger().only(Request::succeeded));
             figures.add(new ZoneFigures(
                     zone,
-                    (int) clients.stream()
+                    (int) setup.clients().stream()
                             .filter(client -> zone.equals(history.zoneOf(client.name())))
                             .count(),
                     OperationCounts.of(history.only(isHere)),
                     latency.isEmpty() ? null : latency.get(0),
-                    new NoticeableOutages(here, context).total(),
+                    new NoticeableOutages(here, setup).total(),
                     RequestFigures.of(here.ledger())));
         }
         return figures;

@@ -97,7 +97,7 @@ final class CrashRule {
         List<NodeId> peers = peers(crash.node());
         return faults.effective().stream()
                 .anyMatch(fault -> fault.at() <= crash.at()
-                        && (fault.until() == ExecutedFault.NEVER || crash.at() <= fault.until() + graceNanos)
+                        && crash.at() - graceNanos <= fault.activeUntil()
                         && !Collections.disjoint(fault.nodes(), peers));
     }
 

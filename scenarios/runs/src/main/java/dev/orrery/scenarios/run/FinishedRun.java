@@ -93,12 +93,10 @@ public final class FinishedRun {
     /** Returns whether the scenario has faults, but the run tested none of them. */
     @API(status = API.Status.INTERNAL)
     public boolean isUntested() {
-        boolean hasFaults =
-                !scenario.faults().faults().isEmpty() || scenario.faults().nemesis() != null;
         boolean missedThem = result.hasServices()
                 && result.checks().stream()
                         .anyMatch(check -> check.name().equals(ServiceVerdicts.TEST) && check.notExercised() != null);
-        return hasFaults && (missedThem || effectiveFaults().isEmpty());
+        return scenario.faults().hasFaults() && (missedThem || effectiveFaults().isEmpty());
     }
 
     /** Returns the initial client whose load an operation belongs to, even if a stand-in sent it. */

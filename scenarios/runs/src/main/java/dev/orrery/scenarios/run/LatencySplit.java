@@ -7,7 +7,6 @@ import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -125,12 +124,9 @@ final class LatencySplit {
             }
         }
         int largest = largest(nanos);
-        BigInteger sum = BigInteger.valueOf(Math.max(1, Arrays.stream(nanos).sum()));
+        long sum = Arrays.stream(nanos).sum();
         for (int part = 0; part < nanos.length; part++) {
-            nanos[part] = BigInteger.valueOf(nanos[part])
-                    .multiply(BigInteger.valueOf(total))
-                    .divide(sum)
-                    .longValue();
+            nanos[part] = QueueCauses.scaled(nanos[part], sum, total);
         }
         nanos[largest] += total - Arrays.stream(nanos).sum();
         Map<String, Long> causes = onceSent(nanos);

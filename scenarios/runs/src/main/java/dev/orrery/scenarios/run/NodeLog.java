@@ -70,15 +70,15 @@ public final class NodeLog implements Observer {
         }
     }
 
-    /** Returns what a program printed shortly before it exited. */
-    List<String> outputBefore(ProcessExit exit) {
-        return lines.stream()
+    /** Returns the end of a message about an exit, with the reason that the program printed shortly before. */
+    String lastWords(ProcessExit exit) {
+        return FailureLine.suffix(lines.stream()
                 .filter(line -> line.source().equals(exit.node().name())
                         && line.at() <= exit.at()
                         && line.at() > exit.at() - LAST_WORDS_NANOS)
                 .map(Line::text)
                 .filter(text -> !text.startsWith(REMARK) || text.startsWith(ServiceHost.FAILED_COMMAND))
-                .toList();
+                .toList());
     }
 
     /** Returns the programs' output merged with the faults and the failures of a run that has ended. */

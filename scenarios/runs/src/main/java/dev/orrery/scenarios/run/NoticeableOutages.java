@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.result.NodeReports;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
@@ -56,21 +55,21 @@ final class NoticeableOutages {
     private final long median;
 
     private final List<ExecutedFault> faults;
-    private final NodeReports reports;
+    private final List<RoleChange> roles;
     private final StallReason stallReason;
     private final RetryLog retries;
 
     /** An outage, and the operations that waited in it. */
     private record Part(Outages.Outage outage, String scope, List<Request> waiting) {}
 
-    NoticeableOutages(RequestMetrics requests, OutageContext context) {
+    NoticeableOutages(RequestMetrics requests, RunSetup setup) {
         operations = requests.waiting();
         warmUp = requests.ledger().from();
         endedAt = requests.ledger().until();
         faults = requests.faults();
-        reports = context.reports();
-        stallReason = context.stallReason();
-        retries = context.retries();
+        roles = setup.reports().roles;
+        stallReason = setup.stallReason();
+        retries = setup.retries();
         median = LatencyDistribution.of(operations.stream()
                         .filter(request -> request.succeeded() && request.sentAt() >= warmUp)
                         .mapToLong(Request::serviceTime))
@@ -235,7 +234,8 @@ final class NoticeableOutages {
     private Outage describe(Part part) {
         Outages.Outage outage = part.outage();
         List<String> active = faults.stream()
-                .filter(fault -> fault.at() <= Math.min(noticedAt(part), outage.to()) && endOf(fault) >= outage.from())
+                .filter(fault ->
+                        fault.at() <= Math.min(noticedAt(part), outage.to()) && fault.activeUntil() >= outage.from())
                 .map(ExecutedFault::id)
                 .toList();
         Turn turn = outage.answered() ? lastTurn(outage) : null;
@@ -283,10 +283,6 @@ final class NoticeableOutages {
                 .toList();
     }
 
-    private static long endOf(ExecutedFault fault) {
-        return fault.until() == ExecutedFault.NEVER ? Long.MAX_VALUE : fault.until();
-    }
-
     /** An event that may have ended an outage. */
     private record Turn(long at, String what) {}
 
@@ -297,11 +293,12 @@ final class NoticeableOutages {
     private @Nullable Turn lastTurn(Outages.Outage outage) {
         Turn last = null;
         for (ExecutedFault fault : faults) {
-            if (endOf(fault) > (last == null ? outage.from() : last.at()) && endOf(fault) <= outage.to()) {
-                last = new Turn(endOf(fault), fault.id() + " ended");
+            if (fault.activeUntil() > (last == null ? outage.from() : last.at())
+                    && fault.activeUntil() <= outage.to()) {
+                last = new Turn(fault.activeUntil(), fault.id() + " ended");
             }
         }
-        for (RoleChange change : reports.roles()) {
+        for (RoleChange change : roles) {
             boolean isFirst = RoleRank.of(change.role()) == RoleRank.FIRST;
             if (isFirst && change.at() > (last == null ? outage.from() : last.at()) && change.at() <= outage.to()) {
                 last = new Turn(change.at(), change.node() + " became " + change.role());

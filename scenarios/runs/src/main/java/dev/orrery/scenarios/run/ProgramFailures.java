@@ -6,10 +6,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.ProcessExit;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The check {@link StandingCheck#PROGRAMS_RUN} for a system with built-in clients. */
 record ProgramFailures(SystemSpec system, Simulation simulation, CrashRule rule) {
@@ -49,13 +46,7 @@ record ProgramFailures(SystemSpec system, Simulation simulation, CrashRule rule)
         if (!system.isNative() || simulation.history().count(Operation.Outcome.OK) > 0) {
             return Optional.empty();
         }
-        return simulation.history().operations().stream()
-                .filter(operation -> operation.error() != null)
-                .collect(Collectors.groupingBy(
-                        operation -> String.valueOf(operation.error()), TreeMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .max(Map.Entry.comparingByValue())
+        return ReportFigures.mostFrequentError(simulation.history())
                 .map(most -> "no operation succeeded, and the most frequent error was: " + most.getKey());
     }
 }

@@ -85,12 +85,7 @@ final class QueueCauses {
             return scaled;
         }
         long sum = sum(times);
-        times.forEach((cause, nanos) -> scaled.put(
-                cause,
-                BigInteger.valueOf(nanos)
-                        .multiply(BigInteger.valueOf(total))
-                        .divide(BigInteger.valueOf(Math.max(1, sum)))
-                        .longValue()));
+        times.forEach((cause, nanos) -> scaled.put(cause, scaled(nanos, sum, total)));
         String largest = sum == 0
                 ? QUEUE
                 : Collections.max(times.entrySet(), Map.Entry.comparingByValue())
@@ -98,6 +93,14 @@ final class QueueCauses {
         scaled.merge(largest, total - sum(scaled), Long::sum);
         scaled.values().removeIf(nanos -> nanos == 0);
         return scaled;
+    }
+
+    /** Returns the same fraction of a total that a part has of a sum, rounded down. */
+    static long scaled(long part, long sum, long total) {
+        return BigInteger.valueOf(part)
+                .multiply(BigInteger.valueOf(total))
+                .divide(BigInteger.valueOf(Math.max(1, sum)))
+                .longValue();
     }
 
     private static long sum(Map<String, Long> times) {

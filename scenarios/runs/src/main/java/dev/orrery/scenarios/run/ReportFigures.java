@@ -67,15 +67,13 @@ record ReportFigures(
         History history = simulation.history();
         long end = simulation.now();
         ExecutedPlan plan = FaultReport.of(stage.faults(), simulation);
-        OutageContext context = new OutageContext(stage.reports().reports(), stage.stallReason(), stage.retries());
         CapacityReport capacity = new CapacityReport(scenario, simulation);
         List<Exhibit> exhibits = new ArrayList<>(capacity.exhibits());
         exhibits.addAll(stage.cluster().exhibits());
         List<String> notices = new ArrayList<>();
-        String reason = commonReason(history);
-        if (reason != null) {
-            notices.add("most operations did not succeed: " + reason);
-        }
+        mostFrequentError(history)
+                .filter(error -> 2 * error.getValue() > history.size())
+                .ifPresent(error -> notices.add("most operations did not succeed: " + error.getKey()));
         notices.addAll(capacity.notices());
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
             cost(scenario, stage, stage.measuredOperations()).ifPresent(notices::add);
@@ -85,12 +83,12 @@ record ReportFigures(
                 .only(request ->
                         !request.succeeded() || history.get(request.index()).outcome() == Operation.Outcome.OK);
         List<LatencyFigures> latency = LatencyFigures.of(operations.only(Request::succeeded));
-        List<Outage> outages = new NoticeableOutages(requests, context).all();
+        List<Outage> outages = new NoticeableOutages(requests, stage).all();
         return new ReportFigures(
                 latency,
                 new LatencySplit(operations, outages, stage.latencyParts()).of(latency),
                 outages,
-                ClientsByZone.of(history, stage.clients(), requests, context),
+                ClientsByZone.of(stage, requests),
                 AttemptFigures.of(history, stage.retries(), end),
                 plan,
                 messages(simulation),
@@ -113,19 +111,15 @@ record ReportFigures(
                                         + Durations.brief(stable.max())));
     }
 
-    /** Returns the most frequent reason why operations were not answered, if most of them were not; otherwise null. */
-    private static @Nullable String commonReason(History history) {
+    /** Returns the most frequent error of the operations, with its count. */
+    static Optional<Map.Entry<String, Integer>> mostFrequentError(History history) {
         Map<String, Integer> reasons = new TreeMap<>();
         for (Operation operation : history.operations()) {
             if (operation.error() != null) {
                 reasons.merge(operation.error(), 1, Integer::sum);
             }
         }
-        return reasons.entrySet().stream()
-                .filter(reason -> 2 * reason.getValue() > history.size())
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(null);
+        return reasons.entrySet().stream().max(Map.Entry.comparingByValue());
     }
 
     private static List<MessageCounts> messages(Simulation simulation) {

@@ -24,7 +24,7 @@ final class ReportKeeper implements Observer {
 
     private final RoleOverlap leaders = RoleOverlap.ofLeaders();
     private final RoleOverlap holders = RoleOverlap.ofHolders();
-    private final List<RoleChange> roles = new ArrayList<>();
+    final List<RoleChange> roles = new ArrayList<>();
     private final Map<Watched, StateSeries> series = new LinkedHashMap<>();
     private long rolesLeftOut;
     private boolean seriesLeftOut;

@@ -317,7 +317,7 @@ final class ServiceRun implements RunKind {
     }
 
     private void fail(StandingCheck check, String message, ProcessExit exit) {
-        fail(check, message + FailureLine.suffix(setup.log.outputBefore(exit)), exit.at());
+        fail(check, message + setup.log.lastWords(exit), exit.at());
     }
 
     private void fail(StandingCheck check, String message, long at) {

@@ -44,7 +44,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
 
     private CheckVerdict failed(String check, String message, long at, Verdicts verdicts) {
         // A missing script would otherwise count as the known bug.
-        boolean isOtherBug = hasFaults()
+        boolean isOtherBug = scenario.faults().hasFaults()
                 && message.startsWith(ControlRun.WITHOUT_FAULTS)
                 && scenario.expectedFailure().equals(Optional.of(check));
         return isOtherBug ? Verdicts.unknown(check, message) : verdicts.failure(check, message, at);
@@ -77,7 +77,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         if (seen == 0 && test.verify() == null && endedEarly()) {
             return Verdicts.unknown(TEST, "no fault occurred during the test, because " + earlyEnd());
         }
-        if (seen == 0 && hasFaults() && scenario.faults().nemesis() == null) {
+        if (seen == 0 && scenario.faults().hasFaults() && scenario.faults().nemesis() == null) {
             return Verdicts.unknown(TEST, "none of the planned faults occurred before the test finished");
         }
         String commands = test.run() == null ? "verify" : test.verify() == null ? "run" : "run and verify";
@@ -90,7 +90,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 null,
                 List.of(),
                 null,
-                seen == 0 && hasFaults() ? "no fault occurred before the test finished" : null);
+                seen == 0 && scenario.faults().hasFaults() ? "no fault occurred before the test finished" : null);
     }
 
     /** Returns the verdict on services whose crashes, if any, all had an explanation. */
@@ -114,8 +114,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
             if (isDown && setup.crashRule.isAffected(exit, scenario.duration()) && control.exitsLike(exit, 0) == 0) {
                 return verdicts.failure(
                         PROGRAMS,
-                        exit.node() + " exited with status 0 after a fault, and stays down"
-                                + FailureLine.suffix(setup.log.outputBefore(exit)),
+                        exit.node() + " exited with status 0 after a fault, and stays down" + setup.log.lastWords(exit),
                         exit.at());
             }
         }
@@ -131,8 +130,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
             if (times >= CrashRule.LOOP_CRASHES) {
                 return verdicts.failure(
                         PROGRAMS,
-                        new CrashRule.Breach(crash, true).describe()
-                                + FailureLine.suffix(setup.log.outputBefore(crash)),
+                        new CrashRule.Breach(crash, true).describe() + setup.log.lastWords(crash),
                         crash.at());
             }
         }
@@ -158,10 +156,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 .filter(exit -> exit.status() != 0)
                 .reduce((earlier, later) -> later)
                 .map(exit -> "; after the test, " + exit.node() + " exited with " + CrashRule.status(exit)
-                        + FailureLine.suffix(setup.log.outputBefore(exit))
-                                .lines()
-                                .findFirst()
-                                .orElse(""))
+                        + setup.log.lastWords(exit).lines().findFirst().orElse(""))
                 .orElse("");
         return message.isEmpty() ? "no service crashed" : message + lastError;
     }
@@ -183,12 +178,10 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         return warnings;
     }
 
-    private boolean hasFaults() {
-        return !scenario.faults().faults().isEmpty() || scenario.faults().nemesis() != null;
-    }
-
     private boolean endedEarly() {
-        return hasFaults() && run.ranUntil >= 0 && run.ranUntil - run.readyAt < scenario.duration() / 2;
+        return scenario.faults().hasFaults()
+                && run.ranUntil >= 0
+                && run.ranUntil - run.readyAt < scenario.duration() / 2;
     }
 
     private String earlyEnd() {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import static dev.orrery.scenarios.StandingCheck.TEST;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -28,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** The run that a {@link Script} drives, with a log of what its nodes print and what the script does. All times are in nanoseconds. */
 @API(status = INTERNAL)
 public final class Stage {
-    /** The name of the check that fails if the script or a node throws. */
-    private static final String CHECK = "test";
 
     /** Unwinds a script whose run is over. It is an error, so that the script's handlers for exceptions do not catch it. */
     private static final class Over extends Error {
@@ -92,12 +91,12 @@ public final class Stage {
     CheckVerdict verdict() {
         if (thrown == null) {
             return end == RunEnd.REACHED
-                    ? new CheckVerdict(CHECK, Verdict.PASS, "all assertions held", null, null, List.of())
-                    : Verdicts.unknown(CHECK, "the run was interrupted");
+                    ? new CheckVerdict(TEST.text(), Verdict.PASS, "all assertions held", null, null, List.of())
+                    : Verdicts.unknown(TEST.text(), "the run was interrupted");
         }
-        simulation.traceViolation(CHECK, failureText(), List.of());
+        simulation.traceViolation(TEST.text(), failureText(), List.of());
         return new CheckVerdict(
-                CHECK, Verdict.FAIL, failureText(), simulation.digest().events(), simulation.now(), List.of());
+                TEST.text(), Verdict.FAIL, failureText(), simulation.digest().events(), simulation.now(), List.of());
     }
 
     /** Returns what the script or a node has thrown; null if neither has failed. */

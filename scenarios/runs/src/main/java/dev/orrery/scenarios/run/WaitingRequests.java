@@ -135,8 +135,8 @@ final class WaitingRequests {
     private boolean wasMostlyPaused(Request request) {
         long paused = 0;
         for (ExecutedFault pause : pauses.getOrDefault(request.client(), List.of())) {
-            long until = pause.until() == ExecutedFault.NEVER ? endedAt : pause.until();
-            paused += Math.max(0, Math.min(until, request.endedAt()) - Math.max(pause.at(), request.sentAt()));
+            paused += Math.max(
+                    0, Math.min(pause.activeUntil(), request.endedAt()) - Math.max(pause.at(), request.sentAt()));
         }
         return 2 * paused > request.endedAt() - request.sentAt();
     }

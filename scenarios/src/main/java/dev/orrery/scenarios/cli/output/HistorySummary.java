@@ -6,6 +6,7 @@ import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.history.CheckedHistory;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
@@ -65,10 +66,8 @@ public record HistorySummary(CheckedHistory checked, StatusSymbols symbols) {
         long untested = checked.results().stream()
                 .filter(result -> result.notExercised() != null)
                 .count();
-        int last = names.size() - 1;
-        String checks =
-                last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
-        String are = last == 0 ? " is " : " are ";
+        String checks = Counted.listed(names);
+        String are = names.size() == 1 ? " is " : " are ";
         String words = switch (checked.verdict()) {
             case PASS -> checks + (untested == 0 ? "" : " (" + untested + " more not exercised)") + ", in " + time;
             case FAIL -> checks + are + "violated, found in " + time;

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.scenarios.explain.CausalPast.Event;
+import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,12 +31,8 @@ final class NodeGrouping {
             return first;
         }
         List<String> nodes = alike.stream().map(NodeGrouping::node).toList();
-        int last = nodes.size() - 1;
         String state = first.text().substring(node(first).length() + IS.length());
-        return new Event(
-                first.id(),
-                first.at(),
-                String.join(", ", nodes.subList(0, last)) + " and " + nodes.get(last) + " are each " + state);
+        return new Event(first.id(), first.at(), Counted.listed(nodes) + " are each " + state);
     }
 
     private static boolean isAlike(Event one, Event other) {

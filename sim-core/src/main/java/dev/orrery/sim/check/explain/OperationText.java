@@ -1,5 +1,6 @@
 package dev.orrery.sim.check.explain;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.model.RegisterStep;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.ControlCharacters;
@@ -33,12 +34,7 @@ public final class OperationText {
 
     /** Several operations, such as {@code write #3, write #4 and read #7}. */
     static String names(List<Operation> operations) {
-        if (operations.size() == 1) {
-            return name(operations.get(0));
-        }
-        int last = operations.size() - 1;
-        return operations.subList(0, last).stream().map(OperationText::name).collect(Collectors.joining(", ")) + " and "
-                + name(operations.get(last));
+        return Counted.listed(operations.stream().map(OperationText::name).toList());
     }
 
     /** The function and its argument, such as {@code write 2}. */
@@ -129,10 +125,7 @@ public final class OperationText {
             }
             texts.add(value(value));
         }
-        int last = texts.size() - 1;
-        return last < 1
-                ? String.join("", texts)
-                : String.join(", ", texts.subList(0, last)) + " and " + texts.get(last);
+        return Counted.listed(texts);
     }
 
     /** The response of an operation that found a value: {@code answered 1}, or {@code answered true, so it found 1}. */
