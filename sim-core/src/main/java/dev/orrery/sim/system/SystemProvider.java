@@ -276,4 +276,16 @@ public interface SystemProvider {
      */
     @API(status = STABLE, since = "0.1.0")
     record EventType(String name, String field, String description) {}
+
+    /** Returns what an operation does with a lock; null, the default, leaves this to the workload. */
+    @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
+    default @Nullable LockStep lockStep(String f) {
+        return null;
+    }
+
+    /** Returns the longest delay between the attempts of a client that waits for a lock, in nanoseconds. It is not an outage. The default is 0. */
+    @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
+    default long lockRetryNanos(Options options) {
+        return 0;
+    }
 }

@@ -81,6 +81,11 @@ public final class Redlock extends LockProvider {
     }
 
     @Override
+    public long lockRetryNanos(Options options) {
+        return options.get(RETRY_DELAY).max();
+    }
+
+    @Override
     protected List<Option<?>> ownOptions() {
         return List.of(
                 TTL,

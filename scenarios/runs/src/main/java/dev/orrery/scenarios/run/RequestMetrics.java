@@ -8,6 +8,7 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.LockStep;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -92,7 +93,7 @@ public final class RequestMetrics {
         List<Request> requests = waiting();
         long longest = SlowResponses.longestOutage(requests, faults(), gaps());
         List<Request> work = requests.stream()
-                .filter(request -> request.workNanos() > 0 && !request.name().equals("acquire"))
+                .filter(request -> request.workNanos() > 0 && waiting.lockStep(request.name()) != LockStep.ACQUIRE)
                 .toList();
         for (Outages.Outage gap : Outages.between(work, ledger.from(), ledger.until())) {
             if (gap.length() > longest

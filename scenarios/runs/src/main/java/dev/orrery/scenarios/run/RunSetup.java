@@ -26,14 +26,9 @@ import dev.orrery.sim.history.Provenance;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.Option;
-import dev.orrery.sim.system.Options;
-import dev.orrery.sim.time.DurationRange;
-import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.RetryLog;
@@ -382,11 +377,9 @@ final class RunSetup {
                 ? RequestLedger.of(HistoryRequests.of(simulation.history().operations(), end), end)
                 : ledger.get();
         RequestLedger measured = all.between(scenario.warmUp(), end);
-        return new RequestMetrics(
-                isScheduledJob ? JobSkips.asSuccesses(measured, faults.effective()) : measured,
-                simulation.history(),
-                waiting(),
-                isScheduledJob);
+        WaitingRequests waiting = waiting();
+        RequestLedger counted = isScheduledJob ? JobSkips.asSuccesses(measured, waiting) : measured;
+        return new RequestMetrics(counted, simulation.history(), waiting, isScheduledJob);
     }
 
     /** Returns the operations that were due after the warm-up. */
@@ -397,38 +390,7 @@ final class RunSetup {
     }
 
     WaitingRequests waiting() {
-        return new WaitingRequests(
-                cluster.lockTerms(),
-                workStarts,
-                handOverNanos(),
-                faults().effective(),
-                this::isNoEvidence,
-                simulation.now());
-    }
-
-    /** Returns whether a request says nothing about availability. A client that has lost its lock can refuse to release or extend it locally. */
-    private boolean isNoEvidence(Request request) {
-        return isLongPoll.test(request.name())
-                || ((request.name().equals("release") || request.name().equals("extend"))
-                        && Boolean.FALSE.equals(
-                                simulation.history().get(request.index()).output()));
-    }
-
-    /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */
-    private long handOverNanos() {
-        if (scenario.workload().provider().exclusiveNanos(scenario.workload().options()) == 0) {
-            return 0;
-        }
-        Options options = scenario.system().options();
-        long delay = scenario.system().provider().options().stream()
-                .filter(option -> List.of("retry-delay", "poll").contains(option.name()))
-                .filter(option ->
-                        option.form() instanceof Option.Form.Duration || option.form() instanceof Option.Form.Range)
-                .<Object>map(options::get)
-                .mapToLong(value -> value instanceof DurationRange range ? range.max() : (Long) value)
-                .max()
-                .orElse(0);
-        return Durations.plus(delay, delay / 4);
+        return new WaitingRequests(this, workStarts, isLongPoll);
     }
 
     RetryLog retries() {

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.scenarios.SystemSpec;
+import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.ProcessFault;
@@ -7,6 +9,8 @@ import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.LockStep;
+import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -15,6 +19,7 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The selection of the requests from which outages are computed. A lock is available while its holder works, even if that work never
@@ -40,22 +45,19 @@ final class WaitingRequests {
     final List<ExecutedFault> faults;
 
     private final long handOverNanos;
-    private final Predicate<Request> isNoEvidence;
+    private final RunSetup setup;
+    private final Predicate<String> isLongPoll;
     private final long endedAt;
 
-    WaitingRequests(
-            List<LockTerm> terms,
-            Map<Integer, Long> workStarts,
-            long handOverNanos,
-            List<ExecutedFault> faults,
-            Predicate<Request> isNoEvidence,
-            long endedAt) {
+    WaitingRequests(RunSetup setup, Map<Integer, Long> workStarts, Predicate<String> isLongPoll) {
+        this.setup = setup;
         this.workStarts = workStarts;
-        this.faults = faults;
+        this.isLongPoll = isLongPoll;
+        List<LockTerm> terms = setup.cluster().lockTerms();
+        faults = setup.faults().effective();
         isLock = !terms.isEmpty();
-        this.handOverNanos = handOverNanos;
-        this.isNoEvidence = isNoEvidence;
-        this.endedAt = endedAt;
+        handOverNanos = handOverNanos(setup.scenario.system(), setup.scenario.workload());
+        endedAt = setup.simulation().now();
         for (ExecutedFault fault : faults) {
 
             if (fault.planned().fault().action() instanceof ProcessFault.Pause) {
@@ -82,7 +84,7 @@ final class WaitingRequests {
         long delayedRelease = Outages.unusualWait(ledger.only(this::isRelease).sent());
         Map<String, Long> workEnds = new TreeMap<>();
         for (Request request : ledger.sent()) {
-            if (isNoEvidence.test(request)) {
+            if (isNoEvidence(request)) {
                 continue;
             }
             // A delayed release does not end an outage, because the lock may not be granted yet.
@@ -115,15 +117,39 @@ final class WaitingRequests {
         return waiting;
     }
 
+    /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */
+    private static long handOverNanos(SystemSpec system, WorkloadSpec workload) {
+        long delay = system.provider().lockRetryNanos(system.options());
+        return workload.provider().exclusiveNanos(workload.options()) == 0 ? 0 : Durations.plus(delay, delay / 4);
+    }
+
+    /** Returns what an operation does with a lock. A custom system may have a bundled workload, and the other way round. */
+    @Nullable
+    LockStep lockStep(String f) {
+        LockStep step = setup.scenario.system().provider().lockStep(f);
+        return step == null ? setup.scenario.workload().provider().lockStep(f) : step;
+    }
+
+    /** Returns whether a request says nothing about availability. */
+    private boolean isNoEvidence(Request request) {
+        LockStep step = lockStep(request.name());
+        return isLongPoll.test(request.name())
+                || ((step == LockStep.RELEASE || step == LockStep.EXTEND)
+                        && Boolean.FALSE.equals(setup.simulation()
+                                .history()
+                                .get(request.index())
+                                .output()));
+    }
+
     private boolean isRelease(Request request) {
-        return isLock && request.succeeded() && request.name().equals("release");
+        return isLock && request.succeeded() && lockStep(request.name()) == LockStep.RELEASE;
     }
 
     /** Counts the time from a release to the next acquisition as work, if waiting clients were only between two attempts. */
     private Request withoutHandOver(Request request) {
         Long released = releases.floor(request.endedAt());
         if (released == null
-                || !request.name().equals("acquire")
+                || lockStep(request.name()) != LockStep.ACQUIRE
                 || !(request.succeeded() || request.outcome() == Outcome.IN_PROGRESS)
                 || request.endedAt() - released >= handOverNanos) {
             return request;
