@@ -84,8 +84,9 @@ pid_t await_thread(pid_t id, const Thread *running, int *status) {
         if (!ticks) start = used;
         if (used - start > max_cpu_seconds * SECOND) {
             pump_streams();
-            fail("the program has computed for %d s of CPU time without a system call that waits, probably in an infinite loop%s", max_cpu_seconds,
-                 !is_interactive && has_other_threads(running) ? ". It may also spin until another thread acts, which is not simulated" : "");
+            send_frame((Frame){.type = LOOPS, .id = max_cpu_seconds, .first = !is_interactive && has_other_threads(running)}, "");
+            flush_frames();
+            leave();
         }
         blocked_ticks = is_asleep(find_thread(running->process)) ? blocked_ticks + 1 : 0;
         if (blocked_ticks > MAX_BLOCKED_SECONDS) fail("the program has been blocked in the kernel for %d s of real time", MAX_BLOCKED_SECONDS);

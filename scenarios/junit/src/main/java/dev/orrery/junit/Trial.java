@@ -5,7 +5,6 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
@@ -398,8 +397,7 @@ public final class Trial {
         isIdleVariation = subject.scenario().hunt()
                 && subject.scenario().expectedFailure().isEmpty()
                 && run.result().outcome().verdict() != Verdict.FAIL
-                && run.result().checks().stream()
-                        .noneMatch(check -> check.message().startsWith(CheckVerdict.THREW));
+                && run.brokenChecks().isEmpty();
         if (!run.result().outcome().expected() && !run.result().outcome().interrupted()) {
             throw FailureText.error(run);
         }

@@ -106,6 +106,7 @@ public final class PartFile {
                 .mapToLong(FaultWarnings.Row::runs)
                 .sum();
         read.untested = keys.key("untested", tally -> tally.untested, NUMBER, warned);
+        read.brokenChecks = keys.key("brokenChecks", tally -> tally.brokenChecks, NUMBER, 0L);
         read.hunt = keys.optional("hunt", tally -> tally.hunt, SummaryJson.HUNT);
         return read;
     }

@@ -3,7 +3,6 @@ package dev.orrery.scenarios.sweep;
 import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.coverage.Holes;
 import dev.orrery.scenarios.hunt.HuntScope;
-import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
@@ -56,9 +55,7 @@ public final class Summary {
             return Verdict.FAIL;
         }
         // The faults of a hunt excuse a run without a verdict, but not a check that throws.
-        if (hunt() != null
-                && !expectsFailure()
-                && doubts().stream().noneMatch(doubt -> doubt.message().startsWith(CheckVerdict.THREW))) {
+        if (hunt() != null && !expectsFailure() && tally().brokenChecks == 0) {
             if (!HuntScope.isEnough(tested(), seeds())) {
                 words.add("only " + Counted.grouped(tested()) + " of " + Counted.of(seeds(), "variation")
                         + " tested anything");

@@ -44,6 +44,9 @@ public final class Tally {
     /** The number of runs that passed without testing any of the scenario's faults. */
     long untested;
 
+    /** The number of inconclusive runs in which a check threw an exception. */
+    long brokenChecks;
+
     /** The scope of the hunt; null if the runs are not variations. */
     @Nullable
     HuntScope hunt;
@@ -113,7 +116,8 @@ public final class Tally {
             failures.add(Group.of(signature, seed, message(result, signature), length));
             failures.seeds.add(seed);
         } else if (verdict == Verdict.INCONCLUSIVE) {
-            doubts.add(doubt(result, seed));
+            brokenChecks += run.brokenChecks().isEmpty() ? 0 : 1;
+            doubts.add(doubt(result, run.brokenChecks(), seed));
             doubts.seeds.add(seed);
         }
         for (CheckVerdict check : result.checks()) {
@@ -154,12 +158,12 @@ public final class Tally {
                 .orElse(signature.words());
     }
 
-    private static Group doubt(RunResult result, long seed) {
+    private static Group doubt(RunResult result, List<String> brokenChecks, long seed) {
         long length = result.extent().events();
         String reason = result.outcome().reason();
         return result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.INCONCLUSIVE)
-                .min(Comparator.comparing(check -> !check.message().startsWith(CheckVerdict.THREW)))
+                .min(Comparator.comparing(check -> !brokenChecks.contains(check.name())))
                 .map(check -> Group.of(Signature.of(check, result.system()), seed, check.message(), length))
                 .orElseGet(() -> Group.of(new Signature(RUN, reason), seed, reason, length));
     }
@@ -168,6 +172,7 @@ public final class Tally {
     void add(Tally others) {
         add(others.sums());
         untested += others.untested;
+        brokenChecks += others.brokenChecks;
         hunt = hunt == null ? others.hunt : hunt;
         failures.add(others.failures);
         doubts.add(others.doubts);

@@ -107,7 +107,13 @@ final class ScriptServer extends ProgramServer implements InteractiveProgram.Ter
     @Override
     public RuntimeException failed(String reason) {
         log.flush();
-        return failure(reason.contains("infinite loop") ? ENDLESS : "cannot continue: " + reason);
+        return failure("cannot continue: " + reason);
+    }
+
+    @Override
+    public RuntimeException looped() {
+        log.flush();
+        return failure(ENDLESS);
     }
 
     @Override

@@ -79,7 +79,9 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         /** A thread changes the mode or the modification time of a path. */
         ATTRIBUTES,
         /** A thread asks how much space the disk has left. */
-        FREE_SPACE
+        FREE_SPACE,
+        /** The program has computed for the CPU seconds in the ID without waiting. The first number is 1 if it has other threads. */
+        LOOPS
     }
 
     static Frame of(Kind type, int id, long first) {

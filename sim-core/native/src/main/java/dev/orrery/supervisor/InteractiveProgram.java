@@ -31,7 +31,10 @@ public final class InteractiveProgram {
         /** Returns the exception for a program that has exited. */
         RuntimeException exited(int status);
 
-        /** Returns the exception for a program that the supervisor has given up on, for example because of an infinite loop. */
+        /** Returns the exception for a program in an infinite loop. */
+        RuntimeException looped();
+
+        /** Returns the exception for a program that the supervisor has given up on for another reason. */
         RuntimeException failed(String reason);
     }
 

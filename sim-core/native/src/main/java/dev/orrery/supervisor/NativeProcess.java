@@ -8,6 +8,7 @@ import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.Timer;
 import dev.orrery.sim.service.Service;
+import dev.orrery.sim.system.PossibleSpinException;
 import dev.orrery.supervisor.Frame.Kind;
 import dev.orrery.tcp.Tcp;
 import java.io.ByteArrayOutputStream;
@@ -248,12 +249,22 @@ public final class NativeProcess implements Server {
         return uptime + host.clock().monotonic();
     }
 
+    private RuntimeException loop(int seconds, boolean hasOtherThreads) {
+        String what = "the program has computed for " + seconds
+                + " s of CPU time without a system call that waits, probably in an infinite loop";
+        return hasOtherThreads
+                ? new PossibleSpinException(what
+                        + ". It may also spin until another thread acts, which is not simulated" + console.lastLines())
+                : new IllegalStateException(what + console.lastLines());
+    }
+
     private void handle(Frame frame) {
         switch (frame.type()) {
             case FAILED ->
                 throw terminal == null
                         ? new IllegalStateException(frame.text() + console.lastLines())
                         : terminal.failed(frame.text());
+            case LOOPS -> throw terminal == null ? loop(frame.id(), frame.first() == 1) : terminal.looped();
             case WEAKNESS -> {
                 // NativeProgram.warning has reported it.
             }

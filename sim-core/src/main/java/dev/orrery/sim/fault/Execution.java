@@ -50,7 +50,7 @@ final class Execution {
         Resolved resolved = resolution.result();
         if (resolved == null) {
             if (outcome != null) {
-                outcome.missed(resolution.reason());
+                outcome.missed(resolution.reasonWithFix());
                 missed.add(planned.fault().kind() + " at " + Durations.format(now) + ": " + resolution.reason());
             }
             return;

@@ -18,7 +18,7 @@ final class Resolution {
     private final Fault fault;
     private final @Nullable NodeId reporter;
     private final long key;
-    private String reason;
+    private @Nullable String reason;
 
     /**
      * Begins a resolution.
@@ -31,7 +31,6 @@ final class Resolution {
         this.fault = fault;
         this.reporter = reporter;
         this.key = key;
-        reason = "no node matches " + fault.target();
     }
 
     /**
@@ -67,7 +66,13 @@ final class Resolution {
 
     /** Returns the reason why the fault cannot happen, for people. */
     String reason() {
-        return reason;
+        return reason == null ? "no node matches " + fault.target() : reason;
+    }
+
+    /** Returns the reason, with a fix if no node had the target's role. */
+    String reasonWithFix() {
+        String role = fault.target().role();
+        return reason() + (reason == null && role != null ? ". To wait for one, use 'when: {role: " + role + "}'" : "");
     }
 
     /** Sets the reason why the fault cannot happen, and returns null. */

@@ -47,7 +47,7 @@ final class StepReader {
         for (long id = log.first(); id < log.next(); id++) {
             switch (log.kind(id)) {
                 case DROP, DUP, VIOLATION, END -> {}
-                case RECV, TIMER_FIRE, CRASH, RESTART, FAULT, HEAL -> start(id, trigger(id));
+                case RECV, TIMER_FIRE, CRASH, RESTART, FAULT, HEAL -> start(id, trigger(id), false);
                 default -> add(id);
             }
             stepOf[position(id)] = steps.size() - 1;
@@ -59,7 +59,7 @@ final class StepReader {
         return (int) (id - log.first());
     }
 
-    private TraceStep start(long id, String trigger) {
+    private TraceStep start(long id, String trigger, boolean isCompletion) {
         String node = trace.node(id);
         int cause = log.has(log.cause(id)) ? stepOf[position(log.cause(id))] : -1;
         TraceStep step = new TraceStep(
@@ -71,7 +71,9 @@ final class StepReader {
                 cause,
                 new ArrayList<>(),
                 new ArrayList<>(),
-                new ArrayList<>());
+                new ArrayList<>(),
+                new ArrayList<>(),
+                isCompletion);
         steps.add(step);
         Map<String, String> state = of(states, node);
         if (step.kind() == TraceKind.CRASH) {
@@ -119,10 +121,13 @@ final class StepReader {
         Object object = log.object(id);
         if (step == null || step.number() != log.step(id) || !step.node().equals(trace.node(id))) {
             if (object instanceof DiskEvent disk && disk.what().contains("sync")) {
-                start(id, phrase(id));
+                start(id, phrase(id), disk.what().equals("sync"));
                 return;
             }
-            step = start(id, implicitTrigger(id));
+            step = startWithoutTrigger(id);
+        }
+        if (object instanceof DiskEvent disk) {
+            step.disk().add(disk);
         }
         if (object instanceof StateChanges shown) {
             for (Map.Entry<String, @Nullable Object> each : shown.values().entrySet()) {
@@ -142,16 +147,18 @@ final class StepReader {
         }
     }
 
-    private String implicitTrigger(long id) {
+    private TraceStep startWithoutTrigger(long id) {
         long cause = log.cause(id);
         if (!states.containsKey(trace.node(id)) && log.first() == 1) {
-            return "boots";
+            return start(id, "boots", false);
         } else if (!log.has(cause)) {
-            return "continues";
+            return start(id, "continues", false);
         } else if (log.kind(cause) == TraceKind.SEND) {
-            return "learns that " + trace.peer(cause) + " refused " + message(cause);
+            return start(id, "learns that " + trace.peer(cause) + " refused " + message(cause), false);
         }
-        return trace.node(cause).isEmpty() ? "after the fault" : "continues step " + log.step(cause);
+        return trace.node(cause).isEmpty()
+                ? start(id, "after the fault", false)
+                : start(id, "continues step " + log.step(cause), true);
     }
 
     private void change(TraceStep step, String name, @Nullable Object value) {

@@ -166,6 +166,14 @@ public final class Trace {
         return log.object(requireHeld(id)) instanceof TraceRecorder.Note note && note.isOutput();
     }
 
+    /** Returns whether an event in memory is the start of one of the faults with these IDs. */
+    @API(status = API.Status.INTERNAL)
+    public boolean startsFault(long id, List<String> faults) {
+        return kind(id) == TraceKind.FAULT
+                && log.object(id) instanceof TracedFault fault
+                && faults.contains(fault.id());
+    }
+
     /** Returns whether an event in memory is a role change. */
     public boolean isRole(long id) {
         return log.object(requireHeld(id)) instanceof TraceRecorder.Role;

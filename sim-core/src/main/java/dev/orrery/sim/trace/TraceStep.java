@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param changes the changes of the node's state
  * @param effects the disk operations, messages, notes, printed lines and client operations, in order
  * @param operations the history indices of the operations that start or complete
+ * @param disk the disk operations among the effects
+ * @param isCompletion whether the trigger is the completion of something that the cause started, such as a sync
  */
 @API(status = API.Status.INTERNAL)
 public record TraceStep(
@@ -29,7 +31,9 @@ public record TraceStep(
         int cause,
         List<Change> changes,
         List<String> effects,
-        List<Integer> operations) {
+        List<Integer> operations,
+        List<DiskEvent> disk,
+        boolean isCompletion) {
     /**
      * A change of one value.
      *
@@ -53,7 +57,7 @@ public record TraceStep(
 
     /** Returns whether this step only finishes its cause: a disk operation completes, and the state stays the same. */
     public boolean isContinuation() {
-        return cause >= 0 && changes.isEmpty() && (trigger.startsWith("has synced") || trigger.startsWith("continues"));
+        return cause >= 0 && changes.isEmpty() && isCompletion;
     }
 
     /** Returns the trigger, the changes and the effects, each as a phrase. */

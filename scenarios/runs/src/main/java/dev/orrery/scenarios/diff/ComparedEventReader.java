@@ -93,7 +93,7 @@ final class ComparedEventReader {
                 add(
                         line,
                         "",
-                        ReleasedNames.CHECKS.current(line.path("prop").asString()) + ComparedEvent.VIOLATED,
+                        ReleasedNames.CHECKS.current(line.path("prop").asString()) + " is violated",
                         text(line, "msg"));
             default -> add(line, node, numbered(node + " " + kind), rest(line));
         }
@@ -166,13 +166,15 @@ final class ComparedEventReader {
             // The cause belongs to an earlier step, such as the one that started a disk operation.
             during = "";
         }
+        String kind = line.path("k").asString("");
         events.add(new ComparedEvent(
+                kind,
                 identity,
                 node,
                 line.path("t").asLong(),
                 content,
                 during,
                 step,
-                line.has("disk") || line.path("k").asString("").equals("shows")));
+                line.has("disk") || kind.equals("shows")));
     }
 }

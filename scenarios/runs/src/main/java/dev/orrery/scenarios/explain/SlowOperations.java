@@ -194,16 +194,11 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
         private List<Event> events(long from, long to, List<String> active) {
             List<Event> events = new ArrayList<>();
             for (long event = trace.first(); event <= trace.last() && trace.time(event) <= to; event++) {
-                if (trace.time(event) >= from ? isOfInterest(event) : isBeginning(event, active)) {
+                if (trace.time(event) >= from ? isOfInterest(event) : trace.startsFault(event, active)) {
                     events.add(CausalPast.event(trace, event));
                 }
             }
             return events.size() <= MAX_EVENTS ? events : events.subList(events.size() - MAX_EVENTS, events.size());
-        }
-
-        private boolean isBeginning(long event, List<String> active) {
-            return trace.kind(event) == TraceKind.FAULT
-                    && active.stream().anyMatch(fault -> trace.words(event).contains(" fault " + fault + ","));
         }
 
         private boolean isOfInterest(long event) {

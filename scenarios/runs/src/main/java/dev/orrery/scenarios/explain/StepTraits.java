@@ -67,7 +67,7 @@ record StepTraits(String shape, Set<String> numbers, boolean changesNode, boolea
                 numbers(text),
                 !step.changes().isEmpty()
                         || step.isFault()
-                        || step.effects().stream().anyMatch(effect -> effect.startsWith("writes ")),
+                        || step.disk().stream().anyMatch(event -> event.what().equals("write")),
                 isStale
                         || step.changes().stream()
                                 .anyMatch(change ->

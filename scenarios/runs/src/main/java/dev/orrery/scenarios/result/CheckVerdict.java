@@ -36,10 +36,6 @@ public record CheckVerdict(
         @Nullable String notExercised,
         @Nullable Long step) {
 
-    /** The start of the message of a check that has no verdict because it threw an exception. */
-    @API(status = INTERNAL)
-    public static final String THREW = "the check threw ";
-
     /** Copies the list, and escapes control characters in the message, which may come from a user's system. */
     @API(status = INTERNAL)
     public CheckVerdict {

@@ -51,13 +51,6 @@ final class FaultReport {
         return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack(), idle);
     }
 
-    private static String reason(IneffectiveFault fault) {
-        String role = fault.planned().fault().target().role();
-        return role != null && fault.reason().startsWith("no node matches")
-                ? fault.reason() + ". To wait for one, use 'when: {role: " + role + "}'"
-                : fault.reason();
-    }
-
     /** Returns the faults and named messages of a scenario that never occurred or had no effect. A run is complete if all faults had their time. */
     static List<FaultWarning> warnings(RunSetup setup, boolean isComplete) {
         Scenario scenario = setup.scenario;
@@ -66,7 +59,7 @@ final class FaultReport {
         List<FaultWarning> warnings = new ArrayList<>();
         for (IneffectiveFault fault : faults.ineffective(isComplete)) {
             warnings.add(new FaultWarning(
-                    "faults." + fault.index(), describe(fault.planned()), fault.fired(), reason(fault)));
+                    "faults." + fault.index(), describe(fault.planned()), fault.fired(), fault.reason()));
         }
         if (isComplete && scenario.faults().nemesis() != null) {
             idleNemesis(faults).ifPresent(warnings::add);

@@ -37,15 +37,18 @@ public final class FinishedRun {
     private final TraceHeader header;
     private final RunSetup setup;
     private final RequestMetrics requests;
+    private final List<String> brokenChecks;
     private final Simulation simulation;
     private final FaultInjector faults;
     private final Scenario scenario;
 
-    FinishedRun(RunResult result, TraceHeader header, RunSetup setup, RequestMetrics requests) {
+    FinishedRun(
+            RunResult result, TraceHeader header, RunSetup setup, RequestMetrics requests, List<String> brokenChecks) {
         this.result = result;
         this.header = header;
         this.setup = setup;
         this.requests = requests;
+        this.brokenChecks = List.copyOf(brokenChecks);
         simulation = setup.simulation();
         faults = setup.faults();
         scenario = setup.scenario;
@@ -119,6 +122,12 @@ public final class FinishedRun {
      */
     public @Nullable SimulationException broken() {
         return setup.broken();
+    }
+
+    /** Returns the names of the checks that are inconclusive because they threw an exception. */
+    @API(status = API.Status.INTERNAL)
+    public List<String> brokenChecks() {
+        return brokenChecks;
     }
 
     /** Returns the operations of the clients and their results. */

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.LatencyDistribution;
@@ -46,8 +47,6 @@ final class NoticeableOutages {
     /** The maximum number of keys that are named. */
     private static final int MAX_KEYS = 3;
 
-    private static final String OPERATIONS = " operations";
-
     private final List<Request> operations;
     private final long warmUp;
     private final long endedAt;
@@ -59,8 +58,8 @@ final class NoticeableOutages {
     private final StallReason stallReason;
     private final RetryLog retries;
 
-    /** An outage, and the operations that waited in it. */
-    private record Part(Outages.Outage outage, String scope, List<Request> waiting) {}
+    /** An outage, and the operations that waited in it. It affects some kinds of operations, or some keys, or everything if both are empty. */
+    private record Part(Outages.Outage outage, List<String> kinds, String keys, List<Request> waiting) {}
 
     NoticeableOutages(RequestMetrics requests, RunSetup setup) {
         operations = requests.waiting();
@@ -83,7 +82,7 @@ final class NoticeableOutages {
 
     private List<Part> parts() {
         return of(operations).stream()
-                .map(outage -> new Part(outage, "", waiting(operations, outage)))
+                .map(outage -> new Part(outage, List.of(), "", waiting(operations, outage)))
                 .toList();
     }
 
@@ -93,7 +92,7 @@ final class NoticeableOutages {
         Map<String, List<Request>> kinds =
                 operations.stream().collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()));
         if (kinds.size() > 1) {
-            kinds.forEach((f, ofKind) -> addKind(found, partial(ofKind, f + OPERATIONS)));
+            kinds.forEach((f, ofKind) -> addKind(found, partial(ofKind, List.of(f), "")));
         }
         addNew(found, ofKeys());
         return found.stream()
@@ -127,7 +126,7 @@ final class NoticeableOutages {
      * Returns the outages of some operations. Time in which their clients were busy with other operations, or in which any client worked, does
      * not count.
      */
-    private List<Part> partial(List<Request> some, String scope) {
+    private List<Part> partial(List<Request> some, List<String> kinds, String key) {
         List<Request> asked =
                 some.stream().map(request -> request.from(request.sentAt())).toList();
         if (asked.stream().filter(NoticeableOutages::isInVain).count() < MIN_IN_VAIN) {
@@ -139,7 +138,7 @@ final class NoticeableOutages {
                 .toList();
         return of(andWork).stream()
                 .filter(outage -> outage.length() >= MIN_PARTIAL_NANOS)
-                .map(outage -> new Part(outage, scope, waiting(asked, outage)))
+                .map(outage -> new Part(outage, kinds, key, waiting(asked, outage)))
                 .filter(part -> part.waiting().stream()
                                 .filter(NoticeableOutages::isInVain)
                                 .count()
@@ -170,14 +169,16 @@ final class NoticeableOutages {
     /** Adds the outages of one kind of operation. If another kind was unavailable at the same time, the longer outage lists both kinds. */
     private static void addKind(List<Part> found, List<Part> parts) {
         for (Part part : parts) {
-            found.replaceAll(other -> other.scope().endsWith(OPERATIONS)
+            found.replaceAll(other -> !other.kinds().isEmpty()
                             && 10 * overlap(part.outage(), other.outage())
                                     > 9 * other.outage().length()
                             && 2 * overlap(part.outage(), other.outage())
                                     > part.outage().length()
                     ? new Part(
                             part.outage().length() > other.outage().length() ? part.outage() : other.outage(),
-                            other.scope().replace(" and ", ", ").replace(OPERATIONS, " and ") + part.scope(),
+                            Stream.concat(other.kinds().stream(), part.kinds().stream())
+                                    .toList(),
+                            "",
                             other.waiting())
                     : other);
         }
@@ -206,7 +207,7 @@ final class NoticeableOutages {
                         operation -> String.valueOf(operation.key()), LinkedHashMap::new, Collectors.toList()));
         List<Part> left = new ArrayList<>();
         if (keys.size() > 1) {
-            keys.forEach((key, onKey) -> left.addAll(partial(onKey, key)));
+            keys.forEach((key, onKey) -> left.addAll(partial(onKey, List.of(), key)));
         }
         left.sort(Comparator.<Part>comparingLong(part -> part.outage().length()).reversed());
         List<Part> merged = new ArrayList<>();
@@ -214,11 +215,14 @@ final class NoticeableOutages {
             Outages.Outage longest = left.get(0).outage();
             List<String> concerned = left.stream()
                     .filter(part -> 2 * overlap(part.outage(), longest) > longest.length())
-                    .map(Part::scope)
+                    .map(Part::keys)
                     .distinct()
                     .toList();
             merged.add(new Part(
-                    longest, inWords(concerned, keys.size()), left.get(0).waiting()));
+                    longest,
+                    List.of(),
+                    inWords(concerned, keys.size()),
+                    left.get(0).waiting()));
             left.removeIf(part -> overlap(part.outage(), longest) > 0);
         }
         return merged;
@@ -249,7 +253,7 @@ final class NoticeableOutages {
         return new Outage(
                 outage.from(),
                 outage.to(),
-                part.scope(),
+                part.kinds().isEmpty() ? part.keys() : Counted.listed(part.kinds()) + " operations",
                 active,
                 reason == null ? "" : reason,
                 outage.answered()

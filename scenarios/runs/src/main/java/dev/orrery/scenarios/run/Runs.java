@@ -100,7 +100,7 @@ public final class Runs {
         if (options.recording() instanceof Recording.Stream) {
             simulation.endTrace();
         }
-        return new FinishedRun(result, header, stage, requests);
+        return new FinishedRun(result, header, stage, requests, verdicts.brokenChecks);
     }
 
     private TraceHeader header() {

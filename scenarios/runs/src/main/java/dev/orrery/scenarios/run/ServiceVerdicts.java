@@ -32,7 +32,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         } else if (run.readyAt < 0) {
             return List.of(Verdicts.unknown(PROGRAMS, failure.message()), Verdicts.unknown(TEST, "it did not start"));
         }
-        CheckVerdict failed = failed(failure.check().text(), compared(failure, control), failure.at(), verdicts);
+        CheckVerdict failed = compared(failure, control, verdicts);
         return failure.check() == StandingCheck.TEST
                 ? List.of(failed)
                 : List.of(
@@ -42,31 +42,31 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                                 : Verdicts.unknown(TEST, "the run ended before it could finish"));
     }
 
-    private CheckVerdict failed(String check, String message, long at, Verdicts verdicts) {
+    private CheckVerdict failedWithoutFaults(String check, String message, long at, Verdicts verdicts) {
         // A missing script would otherwise count as the known bug.
-        boolean isOtherBug = scenario.faults().hasFaults()
-                && message.startsWith(ControlRun.WITHOUT_FAULTS)
-                && scenario.expectedFailure().equals(Optional.of(check));
+        boolean isOtherBug =
+                scenario.faults().hasFaults() && scenario.expectedFailure().equals(Optional.of(check));
         return isOtherBug ? Verdicts.unknown(check, message) : verdicts.failure(check, message, at);
     }
 
-    /** Returns a failure's message, with the result of the same seed without faults. */
-    private static String compared(ServiceRun.Failure failure, ControlRun control) {
+    /** Returns the verdict on a failure, with the result of the same seed without faults. */
+    private CheckVerdict compared(ServiceRun.Failure failure, ControlRun control, Verdicts verdicts) {
+        String check = failure.check().text();
         String regardless = ControlRun.WITHOUT_FAULTS + failure.message();
-        if (!control.isDifferent()) {
-            return regardless;
+        CheckVerdict other = control.isDifferent() ? control.objection().orElse(null) : null;
+        if (!control.isDifferent() || (other != null && failsWith(other, regardless))) {
+            return failedWithoutFaults(check, regardless, failure.at(), verdicts);
         }
-        CheckVerdict other = control.objection().orElse(null);
-        if (other == null) {
-            return failure.message() + "\nthe same seed passes without faults";
-        }
-        if (other.verdict() != Verdict.FAIL) {
-            return failure.message();
-        }
-        List<String> nodes = ServiceSystem.of(control.scenario()).orElseThrow().nodes();
-        return Signature.shapeOfOutput(other.message(), nodes).equals(Signature.shapeOfOutput(regardless, nodes))
-                ? regardless
-                : failure.message() + "\n" + other.message();
+        String comparison = other == null
+                ? "\nthe same seed passes without faults"
+                : other.verdict() == Verdict.FAIL ? "\n" + other.message() : "";
+        return verdicts.failure(check, failure.message() + comparison, failure.at());
+    }
+
+    private boolean failsWith(CheckVerdict check, String message) {
+        List<String> nodes = ServiceSystem.of(scenario).orElseThrow().nodes();
+        return check.verdict() == Verdict.FAIL
+                && Signature.shapeOfOutput(check.message(), nodes).equals(Signature.shapeOfOutput(message, nodes));
     }
 
     private CheckVerdict passedTest() {
@@ -106,7 +106,8 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
             Optional<CheckVerdict> without =
                     control.objection().filter(check -> check.name().equals(PROGRAMS));
             if (without.isPresent()) {
-                return failed(PROGRAMS, without.get().message(), excused.get(0).at(), verdicts);
+                return failedWithoutFaults(
+                        PROGRAMS, without.get().message(), excused.get(0).at(), verdicts);
             }
         }
         for (ProcessExit exit : exits) {

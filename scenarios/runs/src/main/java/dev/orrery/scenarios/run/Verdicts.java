@@ -14,6 +14,7 @@ import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.PossibleSpinException;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,9 @@ final class Verdicts {
     private final Simulation simulation;
     private final RunSetup setup;
     private boolean interrupted;
+
+    /** The names of the checks that have thrown an exception. */
+    final List<String> brokenChecks = new ArrayList<>();
 
     Verdicts(RunSetup setup, boolean interrupted) {
         this.setup = setup;
@@ -47,8 +51,7 @@ final class Verdicts {
         SimulationException broken = setup.broken();
         if (broken != null) {
             CheckVerdict thrown = of(StandingCheck.NO_EXCEPTION.text(), broken);
-            boolean maySpin =
-                    setup.scenario.system().isNative() && thrown.message().contains("spin until another thread acts");
+            boolean maySpin = broken.getCause() instanceof PossibleSpinException;
             checks.add(maySpin ? unknown(StandingCheck.PROGRAMS_RUN.text(), thrown.message()) : thrown);
         }
         for (Check check : setup.scenario.checks()) {
@@ -103,7 +106,8 @@ final class Verdicts {
                     ? null
                     : CancellableCheck.result(check, simulation.history(), setup.witness(), setup.options.progress());
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-            return unknown(name, CheckVerdict.THREW + BrokenInvariant.describe(thrown));
+            brokenChecks.add(name);
+            return unknown(name, "the check threw " + BrokenInvariant.describe(thrown));
         }
         if (found == null) {
             interrupted = true;

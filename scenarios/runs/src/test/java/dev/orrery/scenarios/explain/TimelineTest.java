@@ -23,7 +23,17 @@ final class TimelineTest {
 
     private void step(String trigger, Change... changes) {
         steps.add(new TraceStep(
-                steps.size() + 1L, 0, "n1", TraceKind.RECV, trigger, -1, List.of(changes), List.of(), List.of()));
+                steps.size() + 1L,
+                0,
+                "n1",
+                TraceKind.RECV,
+                trigger,
+                -1,
+                List.of(changes),
+                List.of(),
+                List.of(),
+                List.of(),
+                false));
     }
 
     private static Change change(String name, @Nullable String before, @Nullable String after) {
