@@ -6,6 +6,7 @@ import dev.orrery.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EventLoopTest {
     private final EventLoop loop = new EventLoop(new TimeOrder());
     private final List<Object> happened = new ArrayList<>();
+
+    @Test
+    void queueAgreesWithASortedSetWhileItGrowsAndShrinks() {
+        RandomStream random = new RandomStream(1);
+        TimeOrder queue = new TimeOrder();
+        TreeSet<Event> expected = new TreeSet<>();
+        for (int step = 0; step < 10_000; step++) {
+            if (expected.isEmpty() || random.below(10_000) > step + 1_000) {
+                Event event = new Event(random.below(50), step, EventKind.TIMER, 0, 0, 0, step);
+                queue.schedule(event);
+                expected.add(event);
+            } else {
+                queue.take(expected.pollFirst());
+            }
+            assertEquals(expected.isEmpty() ? null : expected.first(), queue.next(Long.MAX_VALUE), "seed 1");
+        }
+    }
 
     private void schedule(long at, Object name) {
         loop.schedule(at, EventKind.TIMER, 0, 0, 0, name);
