@@ -89,9 +89,8 @@ public final class InvariantChecker {
 
     /** Checks an incarnation that has ended, perhaps in the middle of a handler, for the last time. */
     void crashed(Incarnation ended) {
-        for (Invariant invariant : ended.watched.invariants) {
-            checkLast(invariant, ended);
-        }
+        notifyInvariants(
+                ended, invariant -> report(invariant, invariant.ending(ended.node.id, ended.process), ended.node.id));
         notifyInvariants(ended, invariant -> invariant.crashed(ended.node.id));
     }
 
@@ -135,21 +134,7 @@ public final class InvariantChecker {
 
     private void check(Invariant invariant, NodeId node, Process process) {
         try {
-            String message = invariant.touched(node, process);
-            if (message != null) {
-                violated(invariant, message, node);
-            }
-        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-            disable(invariant, thrown);
-        }
-    }
-
-    private void checkLast(Invariant invariant, Incarnation ended) {
-        try {
-            String message = invariant.ending(ended.node.id, ended.process);
-            if (message != null) {
-                violated(invariant, message, ended.node.id);
-            }
+            report(invariant, invariant.touched(node, process), node);
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             disable(invariant, thrown);
         }
@@ -163,14 +148,7 @@ public final class InvariantChecker {
     private void checkAll(Function<Invariant, @Nullable String> check) {
         untilSweep = interval;
         for (Invariant invariant : List.copyOf(invariants)) {
-            try {
-                String message = check.apply(invariant);
-                if (message != null) {
-                    violated(invariant, message, null);
-                }
-            } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
-                disable(invariant, thrown);
-            }
+            notify(invariant, each -> report(each, check.apply(each), null));
         }
     }
 
@@ -185,9 +163,11 @@ public final class InvariantChecker {
         nodes.forEachRunning(this::assignInvariants);
     }
 
-    /** Reports the first violation of an invariant, and removes it: later violations would only follow from the first. */
-    private void violated(Invariant invariant, String message, @Nullable NodeId node) {
-        remove(invariant);
-        listener.violated(invariant.name(), message, node);
+    /** Reports a violation, if there is a message, and removes the invariant: later violations would only follow from the first. */
+    private void report(Invariant invariant, @Nullable String message, @Nullable NodeId node) {
+        if (message != null) {
+            remove(invariant);
+            listener.violated(invariant.name(), message, node);
+        }
     }
 }
