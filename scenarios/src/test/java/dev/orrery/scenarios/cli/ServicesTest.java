@@ -183,6 +183,25 @@ final class ServicesTest {
         assertEquals(without, Signature.of(result()));
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, 1, no-exception", "1, 3, programs-run"})
+    void loopIsInconclusiveOnlyWithOtherThreads(int threads, int exitCode, String check) throws Exception {
+        assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")), "this test needs Python");
+        Files.writeString(directory.resolve("loop.py"), """
+                import _thread, sys, time
+                print("I spin until another thread acts", flush=True)
+                for _ in range(int(sys.argv[1])): _thread.start_new_thread(time.sleep, (99,))
+                while True: pass
+                """);
+        System.setProperty("orrery.loopSeconds", "1");
+        try {
+            run(exitCode, "idle: {command: sleep 999}", "run: /usr/bin/python3 loop.py " + threads, "");
+        } finally {
+            System.clearProperty("orrery.loopSeconds");
+        }
+        assertEquals(check, result().checks().get(0).name());
+    }
+
     @Test
     void expectedFailureMustNeedTheFaults() throws Exception {
         run(3, FORGETFUL.replace("sh worker.sh", "sleep 999").replace("'true'", "sh missing.sh") + "expect: test");

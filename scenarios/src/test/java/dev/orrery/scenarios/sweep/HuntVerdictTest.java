@@ -70,6 +70,7 @@ final class HuntVerdictTest {
                         List.of()));
         assertTrue(summary.tested() >= 7);
         assertEquals(Verdict.INCONCLUSIVE, summary.verdict());
+        assertEquals(Verdict.INCONCLUSIVE, new Summary(PartFile.read(PartFile.text(summary.part()))).verdict());
     }
 
     @Test
