@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RequestMetrics;
 import dev.orrery.sim.request.Request;
+import dev.orrery.sim.system.LockStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ enum Evidence {
         for (Request request : requests.waiting()) {
             if (request.succeeded()) {
                 sinceLastSuccess.remove(request.name());
-            } else if (request.missed() && !request.name().equals("try")) {
+            } else if (request.missed() && requests.lockStep(request.name()) != LockStep.TRY) {
                 // A try on a busy lock fails by design.
                 sinceLastSuccess
                         .computeIfAbsent(request.name(), first -> new ArrayList<>())

@@ -62,48 +62,48 @@ record ReportFigures(
             List.of());
 
     /** Measures a run at its end. */
-    static ReportFigures of(Scenario scenario, RunSetup stage, RequestMetrics requests) {
-        Simulation simulation = stage.simulation();
+    static ReportFigures of(Scenario scenario, RunSetup setup, RequestMetrics requests) {
+        Simulation simulation = setup.simulation();
         History history = simulation.history();
         long end = simulation.now();
-        ExecutedPlan plan = FaultReport.of(stage.faults(), simulation);
+        ExecutedPlan plan = FaultReport.of(setup.faults(), simulation);
         CapacityReport capacity = new CapacityReport(scenario, simulation);
         List<Exhibit> exhibits = new ArrayList<>(capacity.exhibits());
-        exhibits.addAll(stage.cluster().exhibits());
+        exhibits.addAll(setup.cluster().exhibits());
         List<String> notices = new ArrayList<>();
         mostFrequentError(history)
                 .filter(error -> 2 * error.getValue() > history.size())
                 .ifPresent(error -> notices.add("most operations did not succeed: " + error.getKey()));
         notices.addAll(capacity.notices());
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
-            cost(scenario, stage, stage.measuredOperations()).ifPresent(notices::add);
+            cost(scenario, setup, setup.measuredOperations()).ifPresent(notices::add);
         }
         // This latency is about operations, so it omits the skips of a job, which succeed only as requests.
         RequestLedger operations = requests.ledger()
                 .only(request ->
                         !request.succeeded() || history.get(request.index()).outcome() == Operation.Outcome.OK);
         List<LatencyFigures> latency = LatencyFigures.of(operations.only(Request::succeeded));
-        List<Outage> outages = new NoticeableOutages(requests, stage).all();
+        List<Outage> outages = new NoticeableOutages(requests, setup).all();
         return new ReportFigures(
                 latency,
-                new LatencySplit(operations, outages, stage.latencyParts()).of(latency),
+                new LatencySplit(operations, outages, setup.latencyParts()).of(latency),
                 outages,
-                ClientsByZone.of(stage, requests),
-                AttemptFigures.of(history, stage.retries(), end),
+                ClientsByZone.of(setup, requests),
+                AttemptFigures.of(history, setup.retries(), end),
                 plan,
                 messages(simulation),
                 MetricFigures.of(simulation.metrics(), end),
-                capacity.figures(requests.ledger(), plan, stage.cluster().backends(scenario.warmUp())),
+                capacity.figures(requests.ledger(), plan, setup.cluster().backends(scenario.warmUp())),
                 exhibits,
-                stage.cluster().ring(history),
+                setup.cluster().ring(history),
                 notices);
     }
 
     /** Returns the metrics by which the Fly.io challenges judge a solution; empty if there was no operation. */
-    private static Optional<String> cost(Scenario scenario, RunSetup stage, List<Operation> measured) {
+    private static Optional<String> cost(Scenario scenario, RunSetup setup, List<Operation> measured) {
         LatencyDistribution stable = LatencyDistribution.of(StableLatencies.of(measured, add -> true));
         Measure measure = Measure.MAELSTROM_MESSAGES;
-        return RunMetrics.messagesPerOperation(measure, scenario, stage.simulation(), stage.cluster())
+        return RunMetrics.messagesPerOperation(measure, scenario, setup.simulation(), setup.cluster())
                 .map(messages -> measure.word() + " " + measure.unit().rounded(messages)
                         + (stable.count() == 0
                                 ? ""

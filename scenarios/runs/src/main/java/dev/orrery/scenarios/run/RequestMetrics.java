@@ -76,6 +76,11 @@ public final class RequestMetrics {
         return waitingRequests;
     }
 
+    /** Returns what an operation does with a lock; null if it does nothing with a lock. */
+    public @Nullable LockStep lockStep(String f) {
+        return waiting.lockStep(f);
+    }
+
     /** Returns the faults that had an effect. */
     List<ExecutedFault> faults() {
         return waiting.faults;
@@ -93,7 +98,7 @@ public final class RequestMetrics {
         List<Request> requests = waiting();
         long longest = SlowResponses.longestOutage(requests, faults(), gaps());
         List<Request> work = requests.stream()
-                .filter(request -> request.workNanos() > 0 && waiting.lockStep(request.name()) != LockStep.ACQUIRE)
+                .filter(request -> request.workNanos() > 0 && lockStep(request.name()) != LockStep.ACQUIRE)
                 .toList();
         for (Outages.Outage gap : Outages.between(work, ledger.from(), ledger.until())) {
             if (gap.length() > longest

@@ -45,7 +45,7 @@ public final class Runs {
     private final Scenario scenario;
     private final Seed seed;
     private final RunOptions options;
-    private final RunSetup stage;
+    private final RunSetup setup;
     private final RunKind kind;
 
     private Runs(Subject subject, Seed seed, RunOptions options) {
@@ -53,8 +53,8 @@ public final class Runs {
         this.scenario = Variation.of(subject.scenario(), seed);
         this.seed = seed;
         this.options = options;
-        this.stage = new RunSetup(scenario, seed, options, EarlierDefaults.applyTo(subject.text()));
-        this.kind = RunKind.of(stage);
+        this.setup = new RunSetup(scenario, seed, options, EarlierDefaults.applyTo(subject.text()));
+        this.kind = RunKind.of(setup);
     }
 
     /**
@@ -79,28 +79,28 @@ public final class Runs {
 
     private FinishedRun run(TraceExecutor writing) {
         long began = System.nanoTime();
-        Simulation simulation = stage.simulation();
+        Simulation simulation = setup.simulation();
         TraceHeader header = header();
         if (options.recording() instanceof Recording.Stream stream) {
             simulation.streamTrace(header, stream.out(), writing);
         }
-        RunEnd end = stage.play(kind);
-        stage.faults().markInHistory();
-        tellPlaces(simulation.history(), stage.witness());
+        RunEnd end = setup.play(kind);
+        setup.faults().markInHistory();
+        tellPlaces(simulation.history(), setup.witness());
         LockUsage lock = scenario.workload()
                 .provider()
                 .lockUsage(
                         scenario.workload().options(),
                         simulation.history(),
-                        stage.cluster().lockTerms(),
+                        setup.cluster().lockTerms(),
                         simulation.now());
-        RequestMetrics requests = stage.requests(lock instanceof JobRuns);
-        Verdicts verdicts = new Verdicts(stage, end == RunEnd.INTERRUPTED);
+        RequestMetrics requests = setup.requests(lock instanceof JobRuns);
+        Verdicts verdicts = new Verdicts(setup, end == RunEnd.INTERRUPTED);
         RunResult result = result(end, began, verdicts, requests, lock);
         if (options.recording() instanceof Recording.Stream) {
             simulation.endTrace();
         }
-        return new FinishedRun(result, header, stage, requests, verdicts.brokenChecks);
+        return new FinishedRun(result, header, setup, requests, verdicts.brokenChecks);
     }
 
     private TraceHeader header() {
@@ -147,19 +147,19 @@ public final class Runs {
 
     private RunResult result(
             RunEnd end, long began, Verdicts verdicts, RequestMetrics requests, @Nullable LockUsage lock) {
-        Simulation simulation = stage.simulation();
+        Simulation simulation = setup.simulation();
         List<String> notices = notices();
         List<CheckVerdict> checks = kind.checks(verdicts, requests.ledger());
-        ReportFigures figures = options.reports() ? ReportFigures.of(scenario, stage, requests) : ReportFigures.NONE;
+        ReportFigures figures = options.reports() ? ReportFigures.of(scenario, setup, requests) : ReportFigures.NONE;
         notices.addAll(figures.notices());
         boolean needsBalance = options.reports()
                 || scenario.thresholds().stream()
                         .anyMatch(threshold -> threshold.measure().isBalance());
-        LoadBalance balance = needsBalance ? stage.cluster().balance() : null;
+        LoadBalance balance = needsBalance ? setup.cluster().balance() : null;
         List<Threshold> thresholds = new ArrayList<>();
         if (end == RunEnd.REACHED) {
             RunMetrics metrics =
-                    new RunMetrics(scenario, simulation, stage.cluster(), requests, stage.notes(), balance, lock);
+                    new RunMetrics(scenario, simulation, setup.cluster(), requests, setup.notes(), balance, lock);
             scenario.thresholds().forEach(limit -> thresholds.add(new ThresholdCheck(limit, metrics).result()));
         } else if (!scenario.thresholds().isEmpty()) {
             notices.add(RunResult.THRESHOLDS_SKIPPED);
@@ -169,7 +169,7 @@ public final class Runs {
         List<FaultWarning> warnings = new ArrayList<>();
         // A hunt draws its faults and clients at random, so the scenario's author has nothing to fix.
         if (!subject.scenario().hunt()) {
-            warnings.addAll(SettingWarnings.of(scenario, stage, requests.ledger(), outcome.verdict()));
+            warnings.addAll(SettingWarnings.of(scenario, setup, requests.ledger(), outcome.verdict()));
             warnings.addAll(kind.warnings());
         }
         warnings.addAll(figures.plan().warnings(FaultWarning.Topic.STEP));
@@ -192,17 +192,17 @@ public final class Runs {
                 figures.outages(),
                 figures.zones(),
                 figures.attempts(),
-                stage.notes().goals(),
+                setup.notes().goals(),
                 thresholds,
                 figures.plan().withWarnings(warnings),
-                stage.reports().reports(),
+                setup.reports().reports(),
                 figures.messages(),
                 simulation.digest().checkpoints(),
                 figures.metrics(),
                 figures.capacity(),
                 figures.exhibits(),
                 figures.ring(),
-                Versions.current(VERSION, stage.cluster().binaries()),
+                Versions.current(VERSION, setup.cluster().binaries()),
                 notices,
                 balance,
                 figures.breakdown(),
@@ -211,9 +211,9 @@ public final class Runs {
     }
 
     private List<String> notices() {
-        long now = stage.simulation().now();
-        List<String> notices = stage.reports().notices(RunMetrics.isOneGroup(stage.cluster()), now);
-        String exits = new ExitReasons(stage.simulation().exits()).between(0, now);
+        long now = setup.simulation().now();
+        List<String> notices = setup.reports().notices(RunMetrics.isOneGroup(setup.cluster()), now);
+        String exits = new ExitReasons(setup.simulation().exits()).between(0, now);
         if (exits != null && !kind.describesExits()) {
             notices.add(exits);
         }
@@ -221,15 +221,15 @@ public final class Runs {
     }
 
     private Extent extent(long began) {
-        Digest digest = stage.simulation().digest();
-        return new Extent(digest.value(), digest.events(), stage.simulation().now(), System.nanoTime() - began);
+        Digest digest = setup.simulation().digest();
+        return new Extent(digest.value(), digest.events(), setup.simulation().now(), System.nanoTime() - began);
     }
 
     private SystemFacts systemFacts() {
         return new SystemFacts(
                 scenario.system().provider().name(),
                 names(kind.systemNodes()),
-                names(stage.clients()),
+                names(setup.clients()),
                 scenario.system().options().texts());
     }
 

@@ -12,6 +12,7 @@ import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.system.LockStep;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -141,7 +142,7 @@ final class ThresholdCheck {
         History history = run.simulation.history();
         long dueAt = run.lock instanceof JobRuns job ? job.undecidedSince(endedAt) : -1;
         List<Operation> tries = history.operations().stream()
-                .filter(each -> each.f().equals("try") && Objects.equals(each.input(), dueAt))
+                .filter(each -> measured.lockStep(each.f()) == LockStep.TRY && Objects.equals(each.input(), dueAt))
                 .toList();
         boolean isSkipped =
                 !tries.isEmpty() && tries.stream().noneMatch(each -> each.outcome() == Operation.Outcome.OPEN);
