@@ -99,9 +99,20 @@ final class TimelineTest {
     @ParameterizedTest
     @CsvSource({"n1, true", "n2, false"})
     void diskIsShownOnlyForANodeThatCrashes(String crashed, boolean isShown) {
-        steps.add(new TraceStep(1, 0, crashed, TraceKind.CRASH, "is down", -1, List.of(), List.of(), List.of()));
         steps.add(new TraceStep(
-                2, 0, "n1", TraceKind.RECV, "Put", -1, List.of(), List.of("writes log[0..9]"), List.of()));
+                1, 0, crashed, TraceKind.CRASH, "is down", -1, List.of(), List.of(), List.of(), List.of(), false));
+        steps.add(new TraceStep(
+                2,
+                0,
+                "n1",
+                TraceKind.RECV,
+                "Put",
+                -1,
+                List.of(),
+                List.of("writes log[0..9]"),
+                List.of(),
+                List.of(),
+                false));
         assertEquals(isShown, lastChanges().contains("writes log[0..9]"));
     }
 
