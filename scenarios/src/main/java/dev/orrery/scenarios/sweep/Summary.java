@@ -61,6 +61,10 @@ public final class Summary {
                         + " tested anything");
                 return Verdict.INCONCLUSIVE;
             }
+            if (!coverage().neverSucceeded().isEmpty()) {
+                words.add(String.join(", ", coverage().neverSucceeded()) + " never succeeded");
+                return Verdict.INCONCLUSIVE;
+            }
         } else if (expectsFailure() ? shown() == 0 : inconclusive() > 0) {
             words.add(Counted.of(inconclusive(), "run") + " had no verdict");
             return Verdict.INCONCLUSIVE;

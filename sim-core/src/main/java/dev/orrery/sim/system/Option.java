@@ -33,6 +33,7 @@ public final class Option<T> {
     private final String description;
     private final Function<String, T> parser;
     private final List<String> variations;
+    private final boolean lowersCapacity;
     private final @Nullable AnyDuration anyDuration;
     private final Map<String, List<String>> disabledBy;
 
@@ -85,7 +86,7 @@ public final class Option<T> {
     private static final Form LINES = new Form.Text();
 
     private Option(String name, Form form, String initial, String description, Function<String, T> parser) {
-        this(name, form, initial, description, parser, List.of(), null, Collections.emptyMap());
+        this(name, form, initial, description, parser, List.of(), false, null, Collections.emptyMap());
     }
 
     private Option(
@@ -95,6 +96,7 @@ public final class Option<T> {
             String description,
             Function<String, T> parser,
             List<String> variations,
+            boolean lowersCapacity,
             @Nullable AnyDuration anyDuration,
             Map<String, List<String>> disabledBy) {
         this.name = name;
@@ -103,6 +105,7 @@ public final class Option<T> {
         this.description = description;
         this.parser = parser;
         this.variations = variations;
+        this.lowersCapacity = lowersCapacity;
         this.anyDuration = anyDuration;
         this.disabledBy = disabledBy;
         this.initialValue = parser.apply(initial);
@@ -254,8 +257,27 @@ public final class Option<T> {
      * @throws IllegalArgumentException if a value is not valid
      */
     public Option<T> varied(String... values) {
-        List.of(values).forEach(this::parse);
-        return new Option<>(name, form, initial, description, parser, List.of(values), anyDuration, disabledBy);
+        return withVariations(List.of(values), /* lowersCapacity= */ false);
+    }
+
+    /**
+     * Returns a copy with safe values that lower the system's capacity, such as tiny batches. A hunt chooses them only in runs without a
+     * heal, because an overloaded system does not recover.
+     */
+    @API(status = EXPERIMENTAL, since = "0.5.0")
+    public Option<T> variedWithoutHeal(String... values) {
+        return withVariations(List.of(values), /* lowersCapacity= */ true);
+    }
+
+    private Option<T> withVariations(List<String> values, boolean lowersCapacity) {
+        values.forEach(this::parse);
+        return new Option<>(name, form, initial, description, parser, values, lowersCapacity, anyDuration, disabledBy);
+    }
+
+    /** Returns whether the variations come from {@link #variedWithoutHeal}. */
+    @API(status = API.Status.INTERNAL)
+    public boolean lowersCapacity() {
+        return lowersCapacity;
     }
 
     /**
@@ -267,7 +289,8 @@ public final class Option<T> {
     @API(status = EXPERIMENTAL, since = "0.5.0")
     public Option<T> varied(AnyDuration guarantees) {
         parse("1s");
-        return new Option<>(name, form, initial, description, parser, variations, guarantees, disabledBy);
+        return new Option<>(
+                name, form, initial, description, parser, variations, lowersCapacity, guarantees, disabledBy);
     }
 
     /** Returns the value passed to {@link #varied(AnyDuration)}; null if there is none. */
@@ -280,7 +303,7 @@ public final class Option<T> {
     public Option<T> ignoredWith(String other, String... values) {
         Map<String, List<String>> all = new TreeMap<>(disabledBy);
         all.put(other, List.of(values));
-        return new Option<>(name, form, initial, description, parser, variations, anyDuration, all);
+        return new Option<>(name, form, initial, description, parser, variations, lowersCapacity, anyDuration, all);
     }
 
     /** Returns the setting that leaves this option without an effect, such as {@code reads: log}; empty if there is none. */

@@ -38,7 +38,7 @@ public final class MultiPaxosKv implements SystemProvider {
             .varied(AnyDuration.SAFE);
     private static final Option<Long> MAX_ENTRIES = Option.count(
                     "max-entries", 64, 1, 100_000, "Maximum number of instances in one message.")
-            .varied("1", "4");
+            .variedWithoutHeal("1", "4");
     private static final Option<Long> WINDOW = Option.count(
                     "window",
                     256,
@@ -46,7 +46,7 @@ public final class MultiPaxosKv implements SystemProvider {
                     100_000,
                     "Maximum number of instances with proposed but not yet chosen values (Paxos Made Simple §3:"
                             + " alpha). Commands beyond it wait and then share messages.")
-            .varied("8");
+            .variedWithoutHeal("8");
     private static final Option<Boolean> PRE_VOTE = Option.flag(
                     "pre-vote",
                     true,

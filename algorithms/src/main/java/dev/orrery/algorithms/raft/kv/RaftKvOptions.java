@@ -32,7 +32,7 @@ final class RaftKvOptions {
                     100_000,
                     "Maximum number of entries in an AppendEntries request. A value of 1 exposes bugs that batching"
                             + " hides, such as the one in Fig. 8.")
-            .varied("1", "4");
+            .variedWithoutHeal("1", "4");
     static final Option<Long> MAX_INFLIGHT = Option.count(
                     "max-inflight",
                     1,
@@ -133,7 +133,7 @@ final class RaftKvOptions {
                     true,
                     "Whether a server keeps handling events while its disk syncs (dissertation §10.2.1). Otherwise"
                             + " events wait for the sync.")
-            .varied("false");
+            .variedWithoutHeal("false");
     static final Option<Boolean> GROUP_COMMIT = Option.flag(
                     "group-commit",
                     false,
@@ -147,7 +147,7 @@ final class RaftKvOptions {
                     "0ms",
                     "Time that the state machine takes to apply each batch of committed entries, chosen at random."
                             + " Entries committed in the meantime form the next batch (dissertation §10.1.1).")
-            .varied("1ms..20ms");
+            .variedWithoutHeal("1ms..20ms");
     static final Option<Long> CLIENT_RETRY = Option.duration(
                     "client-retry",
                     "500ms",

@@ -27,7 +27,7 @@ public record SnapshotOptions(long after, long keep, int chunkSize, int maxSize)
     /** The option for {@link #chunkSize}. */
     public static final Option<Long> CHUNK = Option.count(
                     "snapshot-chunk", 65_536, 1, 1 << 30, "Maximum number of bytes of a snapshot in one message.")
-            .varied("60")
+            .variedWithoutHeal("60")
             .ignoredWith("snapshot-after", "0");
 
     /** The option for {@link #maxSize}. */

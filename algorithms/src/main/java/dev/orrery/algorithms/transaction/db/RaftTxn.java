@@ -78,8 +78,7 @@ public final class RaftTxn implements SystemProvider {
                     "keep-versions",
                     "10s",
                     "With time other than locks, the time for which old versions of keys are kept. Transactions that read older ones are aborted.")
-            .varied("30ms", "200ms")
-            .varied(AnyDuration.SAFE);
+            .varied("30ms", "200ms");
 
     private static final String TWO_PHASE = "two-phase";
 

@@ -27,6 +27,9 @@ final class DrawnDurations {
     /** The multiple of a {@link AnyDuration#LIVE} duration by which it may delay the recovery. */
     private static final int RECOVERY_FACTOR = 4;
 
+    /** The nanoseconds from which a duration counts as a retention period, for which no recovery waits. */
+    private static final long MAX_TIMEOUT = 60_000 * MILLISECOND;
+
     private final Scenario written;
     private final RandomStream random;
 
@@ -73,8 +76,7 @@ final class DrawnDurations {
 
     private Scenario draw() {
 
-        // The more timers of a system change, the more often it does no useful work, so some variations change only a
-        // few.
+        // A system with many changed timers often does no useful work, so some variations change only a few.
         int eighthsOfSystem = staysLive ? 5 : random.pick(List.of(2, 3, 6));
         boolean isLive = true;
         for (OptionOwner owner : OptionOwner.values()) {
@@ -85,8 +87,7 @@ final class DrawnDurations {
                     change(owner, option);
                     isLive = staysLive;
                 } else if (!staysLive && owner == OptionOwner.SYSTEM && mayChange(owner, option)) {
-                    // A campaign shortens some defaults to fit its heal. Without the heal, the real defaults are what
-                    // users run.
+                    // A campaign shortens some defaults to fit its heal, but users run the real defaults.
                     Scenario restored =
                             Objects.requireNonNullElse(owner.with(scenario, option, option.initial()), scenario);
                     isLive &= restored.equals(scenario);
@@ -94,7 +95,8 @@ final class DrawnDurations {
                 }
             }
         }
-        return isLive ? withTimeToRecover() : withoutDeadline();
+        long changed = related.stream().skip(1).mapToLong(Long::longValue).sum();
+        return isLive ? withTimeToRecover(scenario, RECOVERY_FACTOR * changed) : withoutDeadline();
     }
 
     private boolean mayChange(OptionOwner owner, Option<?> option) {
@@ -134,12 +136,26 @@ final class DrawnDurations {
         return Math.max(min, Math.min(max, nanos)) / MILLISECOND * MILLISECOND;
     }
 
-    /** Allows more time after the heal. The run grows by more than that, so that a system which never recovers still exceeds the limit. */
-    private Scenario withTimeToRecover() {
+    /**
+     * Returns a scenario whose heal allows for the system's longest timeout twice. The written limit is meant for the scenario's own faults,
+     * which may never let a lease expire.
+     */
+    static Scenario withTimeForTimeouts(Scenario scenario) {
+        long longest = of(
+                        scenario,
+                        MAX_TIMEOUT,
+                        (owner, option) -> owner == OptionOwner.SYSTEM && option.anyDuration() != null)
+                .stream()
+                .reduce(0L, Math::max);
+        long allowed = Objects.requireNonNull(scenario.faults().heal()).convergeWithin();
+        return withTimeToRecover(scenario, Math.max(0, 2 * longest - allowed));
+    }
+
+    /** Allows more nanoseconds after the heal. The run grows by more than that, so that a system which never recovers still exceeds the limit. */
+    private static Scenario withTimeToRecover(Scenario scenario, long extra) {
         FaultPlan plan = scenario.faults();
         Heal heal = plan.heal();
-        long extra = RECOVERY_FACTOR
-                * related.stream().skip(1).mapToLong(Long::longValue).sum();
+
         return heal == null
                 ? scenario
                 : scenario.withDuration(scenario.duration() + extra * 3 / 2)

@@ -186,10 +186,9 @@ final class DrawnFaults {
         long latency = logarithmic(random, MILLISECOND, 10 * MILLISECOND);
         Fault restart = kill(new DurationRange(latency / 100, latency)).on(target(random, false));
         return Stream.of(
-                        throughout("duplicate", "{percent: " + random.between(30, 90) + "%, peers: all}"),
+                        throughout("duplicate", "percent: " + random.between(30, 90) + "%"),
                         // A duplicate has a separate delay, but is not affected by the fault reorder.
-                        throughout(
-                                "delay", "{by: {distribution: exponential, mean: " + Durations.format(latency) + "}}"),
+                        throughout("delay", "by: {distribution: exponential, mean: " + Durations.format(latency) + "}"),
                         planned(
                                 restart,
                                 repeated(random, logarithmic(random, 5 * latency, 40 * latency), MAX_TIMES),
@@ -198,9 +197,10 @@ final class DrawnFaults {
                 .toList();
     }
 
-    /** Returns a fault that lasts from the start until the faults end, given its parameters in YAML. */
-    PlannedFault throughout(String kind, String parameters) {
-        return new PlannedFault(Flow.read(kind(kind).form(), parameters), new Timing.At(0), DurationRange.exactly(end));
+    /** Returns a fault of all links of the servers that lasts until the faults end, given its parameter in YAML. */
+    PlannedFault throughout(String kind, String parameter) {
+        Fault fault = Flow.read(kind(kind).form(), "{peers: all, " + parameter + "}");
+        return new PlannedFault(fault, new Timing.At(0), DurationRange.exactly(end));
     }
 
     /** Returns a crash; a permanent one if there is no time to restart after. */

@@ -33,7 +33,7 @@ public record HuntScope(List<String> set, List<String> fixed, List<String> skipp
         List<String> skipped = new ArrayList<>();
         scenario.checks().stream().filter(check -> !kept.contains(check)).forEach(check -> skipped.add(check.name()));
         scenario.thresholds().forEach(threshold -> skipped.add(threshold.label()));
-        return new HuntScope(set, fixed, skipped);
+        return new HuntScope(set, fixed.stream().distinct().toList(), skipped);
     }
 
     /** Returns whether enough variations tested something for a hunt to pass: at least a third. Its own faults can block every request of a run. */

@@ -72,10 +72,10 @@ public final class Variation {
         this.key = key;
         isRolling = InterruptedChanges.canReplace(written) && random("rolling").below(5) == 0;
         Scenario featured = withOptions(written);
-        // A change of the membership often fails by never ending, so it needs the heal that other durations could
-        // remove.
+        // A change of the membership often fails by never ending, and other durations could remove the heal.
+        Scenario timed = isRolling ? featured : DrawnDurations.applyTo(featured, written, random("durations"));
         base = withFewerClients(withFewerServers(
-                isRolling ? featured : DrawnDurations.applyTo(featured, written, random("durations"))));
+                timed.faults().heal() == null ? withOptions(timed) : DrawnDurations.withTimeForTimeouts(timed)));
         Heal heal = base.faults().heal();
         end = heal == null ? base.duration() : heal.at();
         drawnFaults = new DrawnFaults(base, end);
@@ -182,6 +182,7 @@ public final class Variation {
                     RandomStream random = random("option " + option.name());
                     if (!option.variations().isEmpty()
                             && owner.isOpen(scenario, option)
+                            && (!option.lowersCapacity() || written.faults().heal() == null)
                             && random.below(oneInUnchanged) != 0) {
                         scenario = Objects.requireNonNullElse(
                                 owner.with(scenario, option, random.pick(option.variations())), scenario);
@@ -192,7 +193,10 @@ public final class Variation {
         return scenario;
     }
 
-    /** Returns the workload with fewer keys, so that clients compete more, with other weights of its operations, and with a higher rate. */
+    /**
+     * Returns the workload with fewer keys, so that clients compete more, and with other weights of its operations. The rate grows only
+     * without a heal, because an overloaded system does not recover.
+     */
     private WorkloadSpec workload() {
         WorkloadSpec workload = base.workload();
         WorkloadSpec.Keys keys = workload.keys();
@@ -206,7 +210,9 @@ public final class Variation {
             parts.replaceAll((operation, weight) -> weight == 0 ? 0 : logarithmic(random, 1, MAX_WEIGHT));
             workload = workload.withMix(new OperationMix(parts));
         }
-        if (workload.load() instanceof Load.Open open && !workload.provider().setsOwnPace()) {
+        if (workload.load() instanceof Load.Open open
+                && !workload.provider().setsOwnPace()
+                && base.faults().heal() == null) {
             long factor = Math.min(1L << random.below(3), Math.max(1, MANY_OPERATIONS / operations(open)));
             List<Load.Stage> stages = open.stages().stream()
                     .map(stage -> new Load.Stage(
@@ -236,10 +242,10 @@ public final class Variation {
         }
         List<PlannedFault> faults = new ArrayList<>(plan.faults());
         if (!network.loss().equals(base.network().loss())) {
-            faults.add(drawnFaults.throughout("loss", "{percent: " + network.loss() + "}"));
+            faults.add(drawnFaults.throughout("loss", "percent: " + network.loss()));
         }
         if (!network.duplicate().equals(base.network().duplicate())) {
-            faults.add(drawnFaults.throughout("duplicate", "{percent: " + network.duplicate() + "}"));
+            faults.add(drawnFaults.throughout("duplicate", "percent: " + network.duplicate()));
         }
         return drawn.withFaults(new FaultPlan(faults, plan.nemesis(), plan.heal()));
     }
