@@ -14,8 +14,11 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.workload.OperationMix;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The summary of a hunt with seeds 0 to 19. */
@@ -82,5 +85,15 @@ final class HuntVerdictTest {
                 .names();
         assertTrue(types.contains("InstallSnapshot"), types::toString);
         assertFalse(types.contains("AppendEntries"), types::toString);
+    }
+
+    /** Without writes, the register never has the value that a compare-and-set expects. */
+    @Test
+    void operationThatNeverSucceedsIsInconclusive() throws FolderException {
+        Scenario scenario = raft("");
+        OperationMix mix = new OperationMix(new TreeMap<>(Map.of("read", 1L, "cas", 1L)));
+        Summary summary = hunt(scenario.withWorkload(scenario.workload().withMix(mix)));
+        assertTrue(summary.tested() >= 7);
+        assertEquals(Verdict.INCONCLUSIVE, summary.verdict());
     }
 }

@@ -19,6 +19,7 @@ import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.fault.Trigger;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.workload.Load;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -323,5 +324,48 @@ final class VariationTest {
                         faults(variation).map(planned -> planned.fault().kind()).toList())
                 .anyMatch(kinds -> Collections.frequency(kinds, "remove-node") > 2
                         && kinds.containsAll(List.of("partition", "kill"))));
+    }
+
+    @Test
+    void capacityAndRateChangeOnlyWithoutAHeal() {
+        Map<Boolean, List<Scenario>> byHeal =
+                variations("raft-kv", "workload: {name: register, rate: 50/s}" + HEAL, 60).stream()
+                        .collect(Collectors.partitioningBy(VariationTest::hasHeal));
+        byHeal.forEach((hasHeal, variations) -> {
+            assertEquals(
+                    hasHeal ? 1 : 3,
+                    variations.stream()
+                            .map(each -> each.system().options().texts().get("max-entries"))
+                            .distinct()
+                            .count());
+            assertEquals(
+                    hasHeal ? 20_000_000 : 5_000_000,
+                    variations.stream()
+                            .mapToLong(each -> ((Load.Open) each.workload().load())
+                                    .stages()
+                                    .get(0)
+                                    .rate()
+                                    .gap())
+                            .min()
+                            .orElseThrow());
+        });
+    }
+
+    @Test
+    void healOutlastsTheLeaseOfAKilledHolder() {
+        String rest = "workload: {name: critical-section}\nchecks: [mutual-exclusion]" + HEAL;
+        assertEquals(
+                Set.of(20_000_000_000L),
+                variations("central-lock, options: {lease: 10s}", rest).stream()
+                        .map(variation -> Objects.requireNonNull(
+                                        variation.faults().heal())
+                                .convergeWithin())
+                        .collect(Collectors.toSet()));
+    }
+
+    @Test
+    void drawnLossReachesTheMessagesOfClients() {
+        assertTrue(variations("raft-kv", "workload: {name: register}" + HEAL).stream()
+                .anyMatch(variation -> ScenarioWriter.write(variation).contains("loss: {percent: 5%, peers: all}")));
     }
 }
