@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
@@ -8,6 +9,8 @@ import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.schedule.Schedule;
+import dev.orrery.sim.system.SetupException;
 import java.util.List;
 
 /** The parts of a run that depend on what drives it: a {@link WorkloadRun workload}, the test of {@link ServiceRun services}, or a {@link ScriptRun script}. */
@@ -45,5 +48,15 @@ interface RunKind {
     /** Returns whether its checks describe the exits of processes, which then need no notice. */
     default boolean describesExits() {
         return false;
+    }
+
+    /** Rejects settings that the command line can add to any scenario, but that services do not support. */
+    static void rejectUnsupported(Scenario scenario) {
+        if (scenario.system().hasServices()
+                && (scenario.hunt() || !scenario.schedule().equals(Schedule.TIME))) {
+            throw new SetupException(
+                    "a scenario with services supports neither a hunt nor another scheduler: use 'nemesis' and more seeds",
+                    /* isUnsupported= */ false);
+        }
     }
 }

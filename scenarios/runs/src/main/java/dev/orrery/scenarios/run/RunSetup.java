@@ -58,7 +58,6 @@ final class RunSetup {
     private final NoteCounter notes;
     private final ReportKeeper reports = new ReportKeeper();
     private final FaultInjector faults;
-    final CrashRule crashRule;
     final NodeLog log = new NodeLog();
     final OperationSteps operationSteps;
 
@@ -97,7 +96,6 @@ final class RunSetup {
         observe();
         faults = new FaultInjector(FaultPlan.NONE, simulation, this::addServer);
         faults.electorates(cluster::electorates);
-        crashRule = new CrashRule(simulation, faults);
     }
 
     /**

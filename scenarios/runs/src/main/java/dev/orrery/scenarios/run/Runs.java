@@ -64,7 +64,7 @@ public final class Runs {
      * @throws java.io.UncheckedIOException if the trace is streamed and cannot be written
      */
     public static FinishedRun run(Subject subject, Seed seed, RunOptions options) {
-        ServiceRun.rejectUnsupported(subject.scenario());
+        RunKind.rejectUnsupported(subject.scenario());
         return new Runs(subject, seed, options).run();
     }
 

@@ -18,9 +18,7 @@ import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.request.RequestLedger;
-import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.service.Service;
-import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.time.Durations;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -48,7 +46,7 @@ final class ServiceRun implements RunKind {
     private final RunSetup setup;
     private final Simulation simulation;
     private final FaultInjector faults;
-    private final CrashRule rule;
+    final CrashRule rule;
     private final long timeout;
     private final Map<NodeId, Service> services = new LinkedHashMap<>();
     private @Nullable NodeId test;
@@ -81,18 +79,8 @@ final class ServiceRun implements RunKind {
         system = ServiceSystem.of(scenario).orElseThrow();
         simulation = setup.simulation();
         faults = setup.faults();
-        rule = setup.crashRule;
+        rule = new CrashRule(simulation, faults);
         timeout = system.test().timeout();
-    }
-
-    /** Rejects settings that the command line can add to any scenario, but that services do not support. */
-    static void rejectUnsupported(Scenario scenario) {
-        if (scenario.system().hasServices()
-                && (scenario.hunt() || !scenario.schedule().equals(Schedule.TIME))) {
-            throw new SetupException(
-                    "a scenario with services supports neither a hunt nor another scheduler: use 'nemesis' and more seeds",
-                    /* isUnsupported= */ false);
-        }
     }
 
     @Override

@@ -112,7 +112,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         }
         for (ProcessExit exit : exits) {
             boolean isDown = exit.status() == 0 && setup.simulation().hasFinished(exit.node());
-            if (isDown && setup.crashRule.isAffected(exit, scenario.duration()) && control.exitsLike(exit, 0) == 0) {
+            if (isDown && run.rule.isAffected(exit, scenario.duration()) && control.exitsLike(exit, 0) == 0) {
                 return verdicts.failure(
                         PROGRAMS,
                         exit.node() + " exited with status 0 after a fault, and stays down" + setup.log.lastWords(exit),

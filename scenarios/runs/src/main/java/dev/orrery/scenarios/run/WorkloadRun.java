@@ -45,9 +45,16 @@ record WorkloadRun(RunSetup setup) implements RunKind {
     @Override
     public List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {
         List<CheckVerdict> checks = verdicts.ofScenario();
-        new ProgramFailures(setup.scenario.system(), setup.simulation(), setup.crashRule)
-                .verdict(new ControlRun(setup), verdicts)
-                .ifPresent(checks::add);
+        // The browser build omits the code that judges programs.
+        if (setup.scenario.system().isNative()
+                || setup.simulation().exits().stream().anyMatch(exit -> exit.status() != 0)) {
+            new ProgramFailures(
+                            setup.scenario.system(),
+                            setup.simulation(),
+                            new CrashRule(setup.simulation(), setup.faults()))
+                    .verdict(new ControlRun(setup), verdicts)
+                    .ifPresent(checks::add);
+        }
         Heal heal = setup.scenario.faults().heal();
         if (heal != null) {
             checks.add(verdicts.after(
