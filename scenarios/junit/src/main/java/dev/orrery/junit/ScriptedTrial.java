@@ -18,7 +18,6 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.system.SystemProvider;
@@ -141,11 +140,6 @@ public final class ScriptedTrial {
         @Override
         public String description() {
             return "The nodes that the test starts.";
-        }
-
-        @Override
-        public List<Option<?>> options() {
-            return List.of();
         }
 
         /** Returns the operations of the default workload, which a scenario must have although a script does not use it. */

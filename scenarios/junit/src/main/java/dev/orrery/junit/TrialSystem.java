@@ -8,7 +8,6 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
@@ -82,11 +81,6 @@ record TrialSystem(
     @Override
     public String description() {
         return "The system under test.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.orrery.junit;
 
 import dev.orrery.sim.check.Check;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
@@ -24,11 +23,6 @@ record TrialWorkload(Function<WorkloadConfig, Workload> factory, List<Check> che
     @Override
     public String description() {
         return "The workload defined by the test.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     /** Returns a placeholder, since the function itself chooses the operations. */

@@ -5,7 +5,6 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.service.Service;
 import dev.orrery.sim.service.ServiceHost;
 import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.system.SystemProvider;
@@ -98,11 +97,6 @@ public record ServiceSystem(String directory, Map<String, Service> services, Tes
     @Override
     public String description() {
         return "Your own services, which your own test judges.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     @Override

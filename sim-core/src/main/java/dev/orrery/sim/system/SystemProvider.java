@@ -25,8 +25,10 @@ public interface SystemProvider {
     /** Returns a description in one or two sentences. */
     String description();
 
-    /** Returns the options under {@code system.options}, with unique names. */
-    List<Option<?>> options();
+    /** Returns the options under {@code system.options}, with unique names. By default, there are none. */
+    default List<Option<?>> options() {
+        return List.of();
+    }
 
     /** Returns the supported operations, such as {@code read} and {@code write}. A workload can use only these operations. */
     List<String> operations();

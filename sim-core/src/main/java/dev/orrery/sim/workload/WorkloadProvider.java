@@ -27,8 +27,10 @@ public interface WorkloadProvider {
     /** Returns a description of the clients' work, in one or two sentences. */
     String description();
 
-    /** Returns the options under {@code workload.options}, with unique names. */
-    List<Option<?>> options();
+    /** Returns the options under {@code workload.options}, with unique names. By default, there are none. */
+    default List<Option<?>> options() {
+        return List.of();
+    }
 
     /** Returns the default mix, which lists all operations of the workload. */
     OperationMix mix();

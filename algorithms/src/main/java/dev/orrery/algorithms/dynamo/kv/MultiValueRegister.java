@@ -9,7 +9,6 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
@@ -35,11 +34,6 @@ public final class MultiValueRegister implements WorkloadProvider {
     public String description() {
         return "Clients read, write and delete multi-value registers, one for each key (Shapiro et al., 2011): a read"
                 + " returns all values that no write has replaced. Each value is written only once in a run.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     @Override

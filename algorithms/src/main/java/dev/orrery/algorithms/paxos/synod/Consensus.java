@@ -3,7 +3,6 @@ package dev.orrery.algorithms.paxos.synod;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
@@ -23,11 +22,6 @@ public final class Consensus implements WorkloadProvider {
     @Override
     public String description() {
         return "Clients propose distinct values, and all receive the same chosen value.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.orrery.sim.workload.shared;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.LogReplay;
 import dev.orrery.sim.workload.OperationMix;
@@ -42,11 +41,6 @@ public record Requests(List<TimedRequest> arrivals) implements WorkloadProvider 
     public String description() {
         return "Clients send independent requests for keys, such as URLs, to a load balancer. The requests arrive at a rate, or"
                 + " at the times of an access log.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     @Override

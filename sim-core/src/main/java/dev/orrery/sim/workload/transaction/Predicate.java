@@ -1,7 +1,6 @@
 package dev.orrery.sim.workload.transaction;
 
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
@@ -23,11 +22,6 @@ public final class Predicate extends TransactionWorkload {
     public String description() {
         return "Two clients at a time look for both rows of a pair, and each inserts one of them if there is none. If"
                 + " both rows exist, a predicate read did not prevent phantoms (Adya's G2).";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.orrery.sim.workload.transaction;
 
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
@@ -29,11 +28,6 @@ public final class WriteSkew extends TransactionWorkload {
         return "Two clients at a time read both accounts of a pair. If the balance is sufficient, each"
                 + " withdraws more than half of the total from one account. If both succeed, the total is"
                 + " negative: the system provides snapshots but is not serializable.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of();
     }
 
     @Override
