@@ -39,4 +39,11 @@ public final class Counted {
                 ? String.join("", names)
                 : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
     }
+
+    /** Returns a list of at most {@code max} names, such as {@code n1, n2 and 7 more}. */
+    public static String first(int max, List<String> names) {
+        int shown = Math.min(max, names.size());
+        return String.join(", ", names.subList(0, shown))
+                + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
+    }
 }

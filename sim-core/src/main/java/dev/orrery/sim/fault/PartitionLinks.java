@@ -2,6 +2,7 @@ package dev.orrery.sim.fault;
 
 import dev.orrery.sim.fault.Links.Direction;
 import dev.orrery.sim.network.LinkSet;
+import dev.orrery.sim.network.PartitionGroups;
 import dev.orrery.sim.node.NodeId;
 import java.util.BitSet;
 import java.util.List;
@@ -12,8 +13,7 @@ import java.util.function.Predicate;
  * form one more, together with the clients that are in a zone if a zone is cut off. Other clients in no group keep all their links.
  */
 final class PartitionLinks implements LinkSet {
-    private final List<BitSet> groups;
-    private final BitSet named = new BitSet();
+    private final PartitionGroups groups;
     private final BitSet cutOff;
     private final Direction direction;
     private final Predicate<NodeId> formsRest;
@@ -25,43 +25,19 @@ final class PartitionLinks implements LinkSet {
      * @param formsRest whether a node, if it is in no group, belongs to the additional one
      */
     PartitionLinks(List<List<NodeId>> groups, List<NodeId> cutOff, Direction direction, Predicate<NodeId> formsRest) {
-        this.groups = groups.stream().map(PartitionLinks::indices).toList();
-        this.groups.forEach(named::or);
-        this.cutOff = indices(cutOff);
+        this.groups = new PartitionGroups(groups);
+        this.cutOff = PartitionGroups.indices(cutOff);
         this.direction = direction;
         this.formsRest = formsRest;
     }
 
-    private static BitSet indices(List<NodeId> nodes) {
-        BitSet indices = new BitSet();
-        nodes.forEach(node -> indices.set(node.index()));
-        return indices;
-    }
-
     @Override
     public boolean contains(NodeId from, NodeId to) {
-        return isParty(from)
-                && isParty(to)
-                && (isNamed(from) || isNamed(to))
-                && !shareGroup(from, to)
-                && hasDirection(from, to);
-    }
-
-    private boolean isNamed(NodeId node) {
-        return named.get(node.index());
+        return isParty(from) && isParty(to) && groups.contains(from, to) && hasDirection(from, to);
     }
 
     private boolean isParty(NodeId node) {
-        return isNamed(node) || formsRest.test(node);
-    }
-
-    private boolean shareGroup(NodeId from, NodeId to) {
-        for (BitSet group : groups) {
-            if (group.get(from.index()) && group.get(to.index())) {
-                return true;
-            }
-        }
-        return false;
+        return groups.isNamed(node) || formsRest.test(node);
     }
 
     private boolean hasDirection(NodeId from, NodeId to) {

@@ -53,10 +53,6 @@ public record KeyRange(Object from, Object to) {
         }
         return isNumber != other instanceof Number
                 ? (isNumber ? -1 : 1)
-                : text(one).compareTo(text(other));
-    }
-
-    private static String text(@Nullable Object key) {
-        return key instanceof Keyword keyword ? keyword.name() : String.valueOf(key);
+                : Keyword.nameOf(one).compareTo(Keyword.nameOf(other));
     }
 }

@@ -91,12 +91,7 @@ final class BitFlips {
     }
 
     private Shape shape(Class<?> type) {
-        Shape known = shapes.get(type);
-        if (known == null) {
-            known = inspect(type);
-            shapes.put(type, known);
-        }
-        return known;
+        return shapes.computeIfAbsent(type, BitFlips::inspect);
     }
 
     private static Shape inspect(Class<?> type) {

@@ -18,7 +18,8 @@ public final class PartitionGroups implements LinkSet {
         this.groups.forEach(named::or);
     }
 
-    private static BitSet indices(List<NodeId> nodes) {
+    /** Returns the indices of some nodes. */
+    public static BitSet indices(List<NodeId> nodes) {
         BitSet indices = new BitSet();
         nodes.forEach(node -> indices.set(node.index()));
         return indices;
@@ -31,6 +32,11 @@ public final class PartitionGroups implements LinkSet {
                 return false;
             }
         }
-        return named.get(from.index()) || named.get(to.index());
+        return isNamed(from) || isNamed(to);
+    }
+
+    /** Returns whether a node is in any group. */
+    public boolean isNamed(NodeId node) {
+        return named.get(node.index());
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.sim.random;
 
+import dev.orrery.sim.collection.Bisection;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -60,17 +61,7 @@ final class KeyDistributions {
         @Override
         public int sample(long draw) {
             long place = draw >>> 1;
-            int low = 0;
-            int high = ends.length;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (place < ends[middle]) {
-                    high = middle;
-                } else {
-                    low = middle + 1;
-                }
-            }
-            return low;
+            return Bisection.first(ends.length, key -> place < ends[key]);
         }
 
         @Override

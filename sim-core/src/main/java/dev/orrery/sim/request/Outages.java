@@ -113,7 +113,7 @@ public final class Outages {
         if (!begun) {
             begin(from);
         }
-        end(to);
+        end(to, false);
         return outages;
     }
 
@@ -134,17 +134,6 @@ public final class Outages {
         since = waiting > 0 && working == 0 ? from : NONE;
         resumedAt = NONE;
         outages.clear();
-    }
-
-    private void end(long to) {
-        if (since == NONE) {
-            return;
-        }
-        if (wasIdleBefore(to)) {
-            outages.add(new Outage(since, lastCompletedAt, false));
-            since = resumedAt;
-        }
-        outages.add(new Outage(since, waiting > 0 ? to : lastCompletedAt, false));
     }
 
     /** Returns whether the pause after the last failure may have ended the outage, because the wait since then is short. */
@@ -177,14 +166,14 @@ public final class Outages {
     }
 
     private void work(long now) {
-        answer(now);
+        end(now, true);
         working++;
     }
 
     private void complete(Request operation) {
         waiting--;
         if (operation.succeeded()) {
-            answer(operation.endedAt());
+            end(operation.endedAt(), true);
             working -= operation.workNanos() > 0 ? 1 : 0;
             since = waiting > 0 && working == 0 ? operation.endedAt() : NONE;
         } else {
@@ -194,15 +183,15 @@ public final class Outages {
     }
 
     /** Ends the current outage, if there is one. */
-    private void answer(long now) {
+    private void end(long now, boolean answered) {
         if (since == NONE) {
             return;
         }
         if (wasIdleBefore(now)) {
-            outages.add(new Outage(since, lastCompletedAt, true));
+            outages.add(new Outage(since, lastCompletedAt, answered));
             since = resumedAt;
         }
-        outages.add(new Outage(since, now, true));
+        outages.add(new Outage(since, answered || waiting > 0 ? now : lastCompletedAt, answered));
         since = NONE;
         resumedAt = NONE;
     }

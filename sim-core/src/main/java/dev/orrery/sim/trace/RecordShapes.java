@@ -14,12 +14,7 @@ public final class RecordShapes {
 
     /** Returns the components of a record class, in the order of their declaration. */
     public Component[] of(Class<?> type) {
-        Component[] known = shapes.get(type);
-        if (known == null) {
-            known = inspect(type);
-            shapes.put(type, known);
-        }
-        return known;
+        return shapes.computeIfAbsent(type, RecordShapes::inspect);
     }
 
     private static Component[] inspect(Class<?> type) {

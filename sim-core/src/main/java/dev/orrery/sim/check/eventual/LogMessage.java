@@ -62,13 +62,13 @@ record LogMessage(String log, @Nullable Long offset, Object value, Operation ope
         if (value == null || !(pair.get(0) == null || pair.get(0) instanceof Long)) {
             throw wrong(operation, "a message must have a numeric offset and a value");
         }
-        return new LogMessage(text(log), (Long) pair.get(0), value, operation);
+        return new LogMessage(Keyword.nameOf(log), (Long) pair.get(0), value, operation);
     }
 
     /** The keys that an operation names to read from them only. */
     static List<String> assigned(Operation operation) {
         return operation.input() instanceof Collection<?> keys
-                ? keys.stream().map(LogMessage::text).toList()
+                ? keys.stream().map(Keyword::nameOf).toList()
                 : List.of();
     }
 
@@ -78,7 +78,7 @@ record LogMessage(String log, @Nullable Long offset, Object value, Operation ope
             if (!(part instanceof List<?> words) || words.isEmpty()) {
                 throw wrong(operation, "its value is not a list of [:send key message] and [:poll]");
             }
-            if (text(words.get(0)).equals(word)) {
+            if (Keyword.nameOf(words.get(0)).equals(word)) {
                 parts.add(words);
             }
         }
@@ -87,9 +87,5 @@ record LogMessage(String log, @Nullable Long offset, Object value, Operation ope
 
     private static IllegalArgumentException wrong(Operation operation, String why) {
         return new IllegalArgumentException("operation " + operation.index() + ", " + operation.f() + ": " + why);
-    }
-
-    private static String text(@Nullable Object word) {
-        return word instanceof Keyword keyword ? keyword.name() : String.valueOf(word);
     }
 }

@@ -9,15 +9,9 @@ import org.jspecify.annotations.Nullable;
  * it wraps in all other respects.
  *
  * @param <S> the states
+ * @param model the wrapped model
  */
-public final class InitializedModel<S> implements BundledModel<S> {
-    private final Model<S> model;
-    private final S initial;
-
-    private InitializedModel(Model<S> model, S initial) {
-        this.model = model;
-        this.initial = initial;
-    }
+public record InitializedModel<S>(Model<S> model, S initial) implements BundledModel<S> {
 
     /**
      * Creates a model whose initial state is the state after one operation.
@@ -34,16 +28,6 @@ public final class InitializedModel<S> implements BundledModel<S> {
             throw new IllegalArgumentException(f + " of " + value + " is not possible in the initial state");
         }
         return new InitializedModel<>(model, initial);
-    }
-
-    /** The wrapped model. */
-    public Model<S> model() {
-        return model;
-    }
-
-    @Override
-    public S initial() {
-        return initial;
     }
 
     @Override

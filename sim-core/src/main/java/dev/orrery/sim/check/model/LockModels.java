@@ -10,11 +10,19 @@ import org.jspecify.annotations.Nullable;
 public final class LockModels {
     private LockModels() {}
 
+    /** A model in which only a rejected operation leaves the state unchanged. */
+    abstract static class Rejecting<S> implements BundledModel<S> {
+        @Override
+        public boolean isReadOnly(Operation operation) {
+            return OperationReader.wasRefused(operation);
+        }
+    }
+
     /**
      * A lock without an owner: {@code acquire} succeeds if it is free, {@code release} by any client if it is held. Otherwise
      * they are answered {@code false} and change nothing.
      */
-    public static final class MutexModel implements BundledModel<Boolean> {
+    public static final class MutexModel extends Rejecting<Boolean> {
 
         @Override
         public Boolean initial() {
@@ -29,11 +37,6 @@ public final class LockModels {
                 return possible ? null : held;
             }
             return possible ? Boolean.valueOf(acquires) : null;
-        }
-
-        @Override
-        public boolean isReadOnly(Operation operation) {
-            return OperationReader.wasRefused(operation);
         }
 
         @Override
@@ -52,7 +55,7 @@ public final class LockModels {
      * <p>A fenced lock answers an acquisition with a fencing token, a whole number: greater than all earlier ones if the lock
      * was free, the current one if its owner acquires it again. Any other answer, and 0, stand for an unknown token.
      */
-    public static final class LockModel implements BundledModel<LockModel.Lock> {
+    public static final class LockModel extends Rejecting<LockModel.Lock> {
         private static final Lock FREE = new Lock(null, 0, OperationReader.NO_FENCE, OperationReader.NO_FENCE);
 
         /**
@@ -144,11 +147,6 @@ public final class LockModels {
             return true;
         }
 
-        @Override
-        public boolean isReadOnly(Operation operation) {
-            return OperationReader.wasRefused(operation);
-        }
-
         /** Fencing tokens only grow, so an acquisition with a lower one has become impossible, unless it is a repeated one. */
         @Override
         public boolean canBecomeLegal(Lock lock, Operation operation) {
@@ -176,7 +174,7 @@ public final class LockModels {
      * number of permits as their argument, by default 1. They are answered {@code false}, and change nothing, if there are too
      * few permits to acquire, or the client holds too few to release.
      */
-    public static final class SemaphoreModel implements BundledModel<Map<String, Long>> {
+    public static final class SemaphoreModel extends Rejecting<Map<String, Long>> {
         private final long permits;
 
         /** @param permits the number of permits; at least 1, or an {@link IllegalArgumentException} */
@@ -231,11 +229,6 @@ public final class LockModels {
         }
 
         @Override
-        public boolean isReadOnly(Operation operation) {
-            return OperationReader.wasRefused(operation);
-        }
-
-        @Override
         public String describe(Map<String, Long> held) {
             return held.isEmpty()
                     ? "free"
@@ -249,7 +242,7 @@ public final class LockModels {
      * A semaphore without owners, as in fptlin: a count, initially 0, that {@code incr} raises and {@code decr} lowers. A {@code
      * decr} of 0 is answered {@code false} and changes nothing.
      */
-    public static final class CountingSemaphoreModel implements BundledModel<Long> {
+    public static final class CountingSemaphoreModel extends Rejecting<Long> {
 
         @Override
         public Long initial() {
@@ -266,11 +259,6 @@ public final class LockModels {
             }
             long after = count + (operation.f().equals("incr") ? 1 : -1);
             return after < 0 ? null : (Long) after;
-        }
-
-        @Override
-        public boolean isReadOnly(Operation operation) {
-            return OperationReader.wasRefused(operation);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.orrery.sim.check.transaction;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.explain.Decider.Answer;
 import dev.orrery.sim.check.linearizability.SearchDecider;
 import dev.orrery.sim.check.model.Model;
@@ -113,7 +114,7 @@ final class BankReplay {
         if (input instanceof Map<?, ?> transfer) {
             transfer.forEach((name, value) -> {
                 if (value != null) {
-                    fields.put(name instanceof Keyword keyword ? keyword.name() : String.valueOf(name), value);
+                    fields.put(Keyword.nameOf(name), value);
                 }
             });
         }
@@ -179,10 +180,7 @@ final class BankReplay {
                 .filter(step -> !step.reads())
                 .map(step -> name(step) + " moved " + moved(step))
                 .toList();
-        return all.isEmpty()
-                ? "there were none"
-                : String.join(", ", all.subList(0, Math.min(MAX_LISTED, all.size())))
-                        + (all.size() > MAX_LISTED ? " and " + (all.size() - MAX_LISTED) + " more" : "");
+        return all.isEmpty() ? "there were none" : Counted.first(MAX_LISTED, all);
     }
 
     private static String moved(Step transfer) {

@@ -95,9 +95,7 @@ public enum TransactionModel {
     }
 
     private static boolean hasAppends(@Nullable Object transaction) {
-        return hasPart(
-                transaction,
-                parts -> parts.get(0) instanceof Keyword f ? f.name().equals("append") : "append".equals(parts.get(0)));
+        return hasPart(transaction, parts -> Keyword.nameOf(parts.get(0)).equals("append"));
     }
 
     private static boolean hasLists(@Nullable Object transaction) {

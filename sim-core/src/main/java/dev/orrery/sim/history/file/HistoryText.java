@@ -41,7 +41,7 @@ public record HistoryText(String text, List<File> files, String timeUnit, boolea
     }
 
     /** Returns the offset after the last character of a file. */
-    int end(int file) {
+    public int end(int file) {
         return file + 1 < files.size() ? files.get(file + 1).begin() : text.length();
     }
 

@@ -147,24 +147,9 @@ public final class ListTransactions implements DependencyInference {
     /** Adds dependencies from the last append that was read, and from the readers of the longest list, to appends never read. */
     private void addUnread(DependencyGraph.Builder graph) {
         BipartiteEdges edges = new BipartiteEdges(graph, nodes.count());
-        NodeGroups unread = new NodeGroups(log.keys());
-        NodeGroups readers = new NodeGroups(log.keys());
-        for (int micro = 0; micro < log.micros(); micro++) {
-            if (isUnread(micro)) {
-                unread.count(log.keyOf(micro));
-            } else if (readsLast(micro)) {
-                readers.count(log.keyOf(micro));
-            }
-        }
-        unread.allocate();
-        readers.allocate();
-        for (int micro = 0; micro < log.micros(); micro++) {
-            if (isUnread(micro)) {
-                unread.addOnce(log.keyOf(micro), nodes.ofMicro(micro), micro);
-            } else if (readsLast(micro)) {
-                readers.addOnce(log.keyOf(micro), nodes.ofMicro(micro), micro);
-            }
-        }
+        NodeGroups unread = new NodeGroups(log, nodes, log.keys(), micro -> isUnread(micro) ? log.keyOf(micro) : NONE);
+        NodeGroups readers = new NodeGroups(
+                log, nodes, log.keys(), micro -> !isUnread(micro) && readsLast(micro) ? log.keyOf(micro) : NONE);
         for (int key = 0; key < log.keys(); key++) {
             addUnread(graph, edges, key, unread, readers);
         }
@@ -177,15 +162,7 @@ public final class ListTransactions implements DependencyInference {
         for (int i = unread.start(key); i < unread.end(key); i++) {
             follow(graph, last, committed, unread.micros()[i]);
         }
-        edges.edges(
-                readers.nodes(),
-                readers.start(key),
-                readers.end(key),
-                unread.nodes(),
-                unread.micros(),
-                unread.start(key),
-                unread.end(key),
-                Dependency.RW);
+        readers.precede(unread, key, edges);
     }
 
     private int lastAppend(int key, boolean committed) {

@@ -116,7 +116,7 @@ public record MicroOperation(
 
     /** Returns whether a part of a transaction reads a range of keys. */
     static boolean isPredicateRead(List<?> parts) {
-        return KeyRange.READ.equals(name(parts.get(0)));
+        return KeyRange.READ.equals(Keyword.nameOf(parts.get(0)));
     }
 
     private static void predicateRead(Operation operation, List<?> parts, NavigableSet<Object> keys, Sink sink)
@@ -147,17 +147,13 @@ public record MicroOperation(
     }
 
     private static Kind kind(Operation operation, @Nullable Object f) throws MalformedTransaction {
-        String name = name(f);
+        String name = Keyword.nameOf(f);
         return switch (name) {
             case "r", "read" -> Kind.READ;
             case "append" -> Kind.APPEND;
             case "w", "write" -> Kind.WRITE;
             default -> throw malformed(operation, name, "one of append, r and w");
         };
-    }
-
-    private static String name(@Nullable Object f) {
-        return f instanceof Keyword keyword ? keyword.name() : String.valueOf(f);
     }
 
     private static void compareAndSet(Operation operation, Sink sink) throws MalformedTransaction {

@@ -18,6 +18,8 @@ import dev.orrery.sim.check.transaction.log.ValueText;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 
 /**
  * Infers the dependencies between transactions that write registers and read them.
@@ -143,70 +145,27 @@ public final class RegisterTransactions implements DependencyInference {
 
     /** Adds dependencies from the readers of nil to all writers of the key. */
     private void addInitial(BipartiteEdges edges) {
-        NodeGroups readers = new NodeGroups(log.keys());
-        NodeGroups writers = new NodeGroups(log.keys());
-        for (boolean counting : new boolean[] {true, false}) {
-            for (int micro = 0; micro < log.micros(); micro++) {
-                int key = log.keyOf(micro);
-                if (log.kind(micro) == Kind.WRITE && nodes.ofMicro(micro) != TransactionNodes.NONE) {
-                    put(writers, key, micro, counting);
-                } else if (writes.isFirstRead(micro) && writes.isInitial(micro)) {
-                    put(readers, key, micro, counting);
-                }
-            }
-            if (counting) {
-                readers.allocate();
-                writers.allocate();
-            }
-        }
-        join(edges, readers, writers, log.keys());
+        join(edges, log.keys(), read -> writes.isInitial(read) ? log.keyOf(read) : NONE, log::keyOf);
     }
 
     /** Adds dependencies from the readers of a value to the transactions that read and replaced it. */
     private void addReplaced(BipartiteEdges edges) {
-        NodeGroups readers = new NodeGroups(log.micros());
-        NodeGroups writers = new NodeGroups(log.micros());
-        for (boolean counting : new boolean[] {true, false}) {
-            for (int micro = 0; micro < log.micros(); micro++) {
-                int basis = log.kind(micro) == Kind.WRITE && nodes.ofMicro(micro) != TransactionNodes.NONE
-                        ? writes.basisOf(micro)
-                        : NONE;
-                int replaced = basis == NONE ? NONE : source(basis);
-                int read = writes.isFirstRead(micro) ? source(micro) : NONE;
-                if (replaced != NONE) {
-                    put(writers, replaced, micro, counting);
-                }
-                if (read != NONE) {
-                    put(readers, read, micro, counting);
-                }
-            }
-            if (counting) {
-                readers.allocate();
-                writers.allocate();
-            }
-        }
-        join(edges, readers, writers, log.micros());
+        join(
+                edges,
+                log.micros(),
+                this::source,
+                write -> writes.basisOf(write) == NONE ? NONE : source(writes.basisOf(write)));
     }
 
-    private void put(NodeGroups grouped, int group, int micro, boolean counting) {
-        if (counting) {
-            grouped.count(group);
-        } else {
-            grouped.addOnce(group, nodes.ofMicro(micro), micro);
-        }
-    }
-
-    private static void join(BipartiteEdges edges, NodeGroups readers, NodeGroups writers, int groups) {
-        for (int group = 0; group < groups; group++) {
-            edges.edges(
-                    readers.nodes(),
-                    readers.start(group),
-                    readers.end(group),
-                    writers.nodes(),
-                    writers.micros(),
-                    writers.start(group),
-                    writers.end(group),
-                    Dependency.RW);
+    /** Puts the readers of each version before its overwriters. The functions return the version that a micro-operation reads or replaces. */
+    private void join(BipartiteEdges edges, int versions, IntUnaryOperator read, IntUnaryOperator replaced) {
+        IntPredicate isWrite = micro -> log.kind(micro) == Kind.WRITE && nodes.ofMicro(micro) != TransactionNodes.NONE;
+        NodeGroups readers = new NodeGroups(
+                log, nodes, versions, micro -> writes.isFirstRead(micro) ? read.applyAsInt(micro) : NONE);
+        NodeGroups writers =
+                new NodeGroups(log, nodes, versions, micro -> isWrite.test(micro) ? replaced.applyAsInt(micro) : NONE);
+        for (int version = 0; version < versions; version++) {
+            readers.precede(writers, version, edges);
         }
     }
 
