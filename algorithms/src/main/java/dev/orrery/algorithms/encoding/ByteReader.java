@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.encoding;
 
 import dev.orrery.sim.history.CompareAndSet;
+import dev.orrery.sim.node.NodeId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,17 +97,27 @@ public final class ByteReader {
             case Tags.INTEGER -> getInt();
             case Tags.STRING -> getString();
             case Tags.COMPARE_AND_SET -> new CompareAndSet(getValue(), getValue());
-            case Tags.LIST -> getList();
+            case Tags.LIST -> Collections.unmodifiableList(getList(ByteReader::getValue));
             default -> throw new IllegalArgumentException("unknown type of value: byte " + tag);
         };
     }
 
-    private List<@Nullable Object> getList() {
-        int size = getInt();
-        List<@Nullable Object> list = new ArrayList<>();
-        for (int i = 0; i < size; i++) {
-            list.add(getValue());
+    /** Reads the index and the name of a node. */
+    public NodeId getNode() {
+        return new NodeId(getInt(), getString());
+    }
+
+    /** Reads what {@link ByteWriter#putList} wrote. */
+    public <T> List<T> getList(Function<ByteReader, @Nullable T> element) {
+        List<T> list = new ArrayList<>();
+        forEach(() -> list.add(element.apply(this)));
+        return list;
+    }
+
+    /** Reads the size of a list or a map, and calls the reader of an element that often. */
+    public void forEach(Runnable element) {
+        for (int left = getInt(); left > 0; left--) {
+            element.run();
         }
-        return Collections.unmodifiableList(list);
     }
 }

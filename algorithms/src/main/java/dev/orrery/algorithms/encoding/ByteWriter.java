@@ -1,12 +1,16 @@
 package dev.orrery.algorithms.encoding;
 
 import dev.orrery.sim.history.CompareAndSet;
+import dev.orrery.sim.node.NodeId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A growing array of bytes for numbers, in big-endian order, and values. {@link ByteReader} reads them back. */
@@ -104,6 +108,26 @@ public final class ByteWriter {
             throw new IllegalArgumentException(
                     "cannot encode a " + value.getClass().getSimpleName());
         }
+    }
+
+    /** Writes the index and the name of a node. */
+    public void putNode(NodeId node) {
+        putInt(node.index());
+        putString(node.name());
+    }
+
+    /** Writes the number of elements, and then each element. */
+    public <T> void putList(Collection<T> elements, Consumer<T> element) {
+        putInt(elements.size());
+        elements.forEach(element);
+    }
+
+    /** Writes the number of entries, and then each key with its value. */
+    public <K, V> void putMap(Map<K, V> map, Consumer<K> key, Consumer<V> value) {
+        putList(map.entrySet(), entry -> {
+            key.accept(entry.getKey());
+            value.accept(entry.getValue());
+        });
     }
 
     /** Returns the number of bytes that {@link #putValue} writes; an estimate if a string is not ASCII. */

@@ -349,26 +349,16 @@ final class DirectoryTrees {
 
     void write(ByteWriter out) {
         out.putLong(lastNode);
-        out.putInt(roots.size());
-        roots.forEach((key, root) -> {
-            out.putValue(key);
-            out.putLong(root);
-        });
-        out.putInt(nodes.size());
-        nodes.values().forEach(node -> write(node, out));
+        out.putMap(roots, out::putValue, out::putLong);
+        out.putList(nodes.values(), node -> write(node, out));
     }
 
     private static void write(Node node, ByteWriter out) {
         out.putLong(node.id);
         out.putByte((byte) (node.isDirectory ? 1 : 0));
         out.putLong(node.parent);
-        out.putInt(node.entries.size());
-        node.entries.forEach((name, id) -> {
-            out.putString(name);
-            out.putLong(id);
-        });
-        out.putInt(node.extents.size());
-        node.extents.forEach(extent -> extent.write(out));
+        out.putMap(node.entries, out::putString, out::putLong);
+        out.putList(node.extents, extent -> extent.write(out));
     }
 
     /** Replaces all trees by those that {@link #write} wrote. */
@@ -376,9 +366,7 @@ final class DirectoryTrees {
         nodes.clear();
         roots.clear();
         lastNode = in.getLong();
-        for (int left = in.getInt(); left > 0; left--) {
-            roots.put(in.getValue(), in.getLong());
-        }
+        in.forEach(() -> roots.put(in.getValue(), in.getLong()));
         for (int left = in.getInt(); left > 0; left--) {
             Node node = readNode(in);
             nodes.put(node.id, node);
@@ -388,12 +376,8 @@ final class DirectoryTrees {
 
     private static Node readNode(ByteReader in) {
         Node node = new Node(in.getLong(), in.getByte() == 1, in.getLong());
-        for (int left = in.getInt(); left > 0; left--) {
-            node.entries.put(in.getString(), in.getLong());
-        }
-        for (int left = in.getInt(); left > 0; left--) {
-            node.extents.add(Extent.read(in));
-        }
+        in.forEach(() -> node.entries.put(in.getString(), in.getLong()));
+        in.forEach(() -> node.extents.add(Extent.read(in)));
         return node;
     }
 }

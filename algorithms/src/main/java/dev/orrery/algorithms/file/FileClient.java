@@ -183,42 +183,32 @@ public final class FileClient implements Client {
 
     /** Reads a whole file. */
     private void readAll(Pending operation) {
-        names.ask(operation, "read", operation.invocation().value(), answer -> {
-            if (answer instanceof List<?> list) {
-                names.learn((Long) list.get(0));
-                List<Extent> extents = Extent.listOf(list, 1);
-                if (extents.stream().anyMatch(Extent::isHole)) {
-                    extents = new Layout(extents, options.blockBytes(), rules).extents();
-                }
-                reader.read(
-                        operation,
-                        extents,
-                        Collections.emptyMap(),
-                        () -> readAll(operation),
-                        parts -> operation.completion().ok(Part.pieces(parts)));
-            } else {
-                operation.completion().ok(MetadataClient.result(answer));
+        names.askForFile(operation, "read", operation.invocation().value(), list -> {
+            List<Extent> extents = Extent.listOf(list, 1);
+            if (extents.stream().anyMatch(Extent::isHole)) {
+                extents = new Layout(extents, options.blockBytes(), rules).extents();
             }
+            reader.read(
+                    operation,
+                    extents,
+                    Collections.emptyMap(),
+                    () -> readAll(operation),
+                    parts -> operation.completion().ok(Part.pieces(parts)));
         });
     }
 
     /** Reads some bytes of a file that is not open. */
     private void readPart(Pending operation, List<?> parts) {
-        names.ask(operation, "read", parts.get(0), answer -> {
-            if (answer instanceof List<?> list) {
-                names.learn((Long) list.get(0));
-                long from = (Long) parts.get(1);
-                List<Extent> extents = new Layout(Extent.listOf(list, 1), options.blockBytes(), rules)
-                        .range(from, from + (Long) parts.get(2));
-                reader.read(
-                        operation,
-                        extents,
-                        Collections.emptyMap(),
-                        () -> readPart(operation, parts),
-                        found -> operation.completion().ok(Part.toValue(found)));
-            } else {
-                operation.completion().ok(MetadataClient.result(answer));
-            }
+        names.askForFile(operation, "read", parts.get(0), list -> {
+            long from = (Long) parts.get(1);
+            List<Extent> extents = new Layout(Extent.listOf(list, 1), options.blockBytes(), rules)
+                    .range(from, from + (Long) parts.get(2));
+            reader.read(
+                    operation,
+                    extents,
+                    Collections.emptyMap(),
+                    () -> readPart(operation, parts),
+                    found -> operation.completion().ok(Part.toValue(found)));
         });
     }
 }

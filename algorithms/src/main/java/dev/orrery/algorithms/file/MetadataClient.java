@@ -125,6 +125,18 @@ final class MetadataClient {
         ring = null;
     }
 
+    /** Asks for a file's metadata, which starts with the current epoch. A rejection completes the operation. */
+    void askForFile(Pending operation, String f, @Nullable Object path, Consumer<List<?>> then) {
+        ask(operation, f, path, answer -> {
+            if (answer instanceof List<?> list) {
+                learn((Long) list.get(0));
+                then.accept(list);
+            } else {
+                operation.completion.ok(result(answer));
+            }
+        });
+    }
+
     /** Learns from an answer that there is a view with this epoch. */
     void learn(long epoch) {
         latestEpoch = Math.max(latestEpoch, epoch);

@@ -59,19 +59,14 @@ final class OpenFiles {
     }
 
     void open(Pending operation) {
-        names.ask(operation, "open", operation.invocation().value(), answer -> {
-            if (answer instanceof List<?> list) {
-                names.learn((Long) list.get(0));
-                Long token = (Long) list.get(2);
-                Layout layout = new Layout(Extent.listOf(list, 3), options.blockBytes(), rules);
-                files.put(token, new OpenFile((Long) list.get(1), token, layout, numbers));
-                if (!renewal.isSet()) {
-                    renewal.set(options.lease() / RENEWALS);
-                }
-                operation.completion().ok(token);
-            } else {
-                operation.completion().ok(MetadataClient.result(answer));
+        names.askForFile(operation, "open", operation.invocation().value(), list -> {
+            Long token = (Long) list.get(2);
+            Layout layout = new Layout(Extent.listOf(list, 3), options.blockBytes(), rules);
+            files.put(token, new OpenFile((Long) list.get(1), token, layout, numbers));
+            if (!renewal.isSet()) {
+                renewal.set(options.lease() / RENEWALS);
             }
+            operation.completion().ok(token);
         });
     }
 

@@ -45,17 +45,11 @@ final class UsedBlocks {
 
     /** Encodes the writes that can no longer add blocks; the blocks of files are in the files. */
     void writeSettled(ByteWriter out) {
-        out.putInt(settled.size());
-        settled.forEach((writer, number) -> {
-            out.putLong(writer);
-            out.putLong(number);
-        });
+        out.putMap(settled, out::putLong, out::putLong);
     }
 
     void readSettled(ByteReader in) {
-        for (int left = in.getInt(); left > 0; left--) {
-            settle(in.getLong(), in.getLong());
-        }
+        in.forEach(() -> settle(in.getLong(), in.getLong()));
     }
 
     void clear() {

@@ -63,17 +63,9 @@ final class Writers {
     void write(ByteWriter out) {
         if (lastToken > 0) {
             out.putLong(lastToken);
-            write(tokens, out);
-            write(revoked, out);
+            out.putMap(tokens, out::putLong, out::putLong);
+            out.putMap(revoked, out::putLong, out::putLong);
         }
-    }
-
-    private static void write(Map<Long, Long> byFile, ByteWriter out) {
-        out.putInt(byFile.size());
-        byFile.forEach((file, token) -> {
-            out.putLong(file);
-            out.putLong(token);
-        });
     }
 
     void read(ByteReader in) {
@@ -81,14 +73,8 @@ final class Writers {
         revoked.clear();
         lastToken = in.hasMore() ? in.getLong() : 0;
         if (lastToken > 0) {
-            read(tokens, in);
-            read(revoked, in);
-        }
-    }
-
-    private static void read(Map<Long, Long> byFile, ByteReader in) {
-        for (int left = in.getInt(); left > 0; left--) {
-            byFile.put(in.getLong(), in.getLong());
+            in.forEach(() -> tokens.put(in.getLong(), in.getLong()));
+            in.forEach(() -> revoked.put(in.getLong(), in.getLong()));
         }
     }
 }

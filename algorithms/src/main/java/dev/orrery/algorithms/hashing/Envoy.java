@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.hashing;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import dev.orrery.sim.collection.IntArrays;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -149,8 +150,7 @@ public final class Envoy {
             double heaviest =
                     Arrays.stream(byName).mapToDouble(this::share).max().orElseThrow();
             double[] due = new double[hosts.size()];
-            slots = new int[size];
-            Arrays.fill(slots, -1);
+            slots = IntArrays.filled(size, -1);
             // The heaviest host claims a slot in every round. A host with half its weight skips every second round.
             for (int round = 1, filled = 0; filled < size; round++) {
                 for (int host : byName) {

@@ -1,10 +1,10 @@
 package dev.orrery.algorithms.hashing;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import dev.orrery.sim.collection.IntArrays;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +83,7 @@ public final class Maglev extends PreferencePlacement {
      * @return by entry, the index of its owner among the members
      */
     static int[] populate(Members members, long[] offset, long[] skip, int size) {
-        int[] entry = new int[size];
-        Arrays.fill(entry, FREE);
+        int[] entry = IntArrays.filled(size, FREE);
         PriorityQueue<Turns> turns = turns(members);
         long[] next = offset.clone();
         for (int filled = 0; filled < size; filled++) {

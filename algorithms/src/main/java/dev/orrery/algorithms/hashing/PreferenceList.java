@@ -32,6 +32,11 @@ final class PreferenceList {
         this.first = new ArrayList<>(this.count);
     }
 
+    /** Returns how many distinct members the list may need to see. */
+    int maxCandidates() {
+        return acrossZones ? members.size() : count;
+    }
+
     /** Adds the next member, and returns whether more are needed. */
     boolean add(int index) {
         if (visit(index)) {

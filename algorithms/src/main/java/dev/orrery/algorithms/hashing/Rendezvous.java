@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -19,14 +21,13 @@ import java.util.stream.IntStream;
  * <p>Sources: Thaler and Ravishankar, <i>Using Name-Based Mappings to Increase Hit Rates</i>, 1998; Schindelhauer and
  * Schomaker, <i>Weighted Distributed Hash Tables</i>, SPAA 2005, for the scores.
  */
-public final class Rendezvous implements ReplicatedPlacement {
+public final class Rendezvous extends PreferencePlacement {
     /** The number of random bits in u. With half a step added, they fill a double exactly, and none is rounded to 1. */
     private static final int FRACTION_BITS = 52;
 
     /** The number of replicas up to which a single pass is faster than sorting all members. */
     private static final int FEW = 16;
 
-    private final Members members;
     private final List<Peers> peers;
 
     /** The members of one weight, in order, with a hash of each name. */
@@ -51,26 +52,19 @@ public final class Rendezvous implements ReplicatedPlacement {
     }
 
     private Rendezvous(Members members, List<Peers> peers) {
-        this.members = members;
+        super(members);
         this.peers = peers;
     }
 
     /** Creates a placement. */
     public static Rendezvous of(Members members) {
-        List<Integer> places = new ArrayList<>(members.size());
+        Map<Double, List<Integer>> byWeight = new TreeMap<>();
         for (int i = 0; i < members.size(); i++) {
-            places.add(i);
+            byWeight.computeIfAbsent(members.get(i).weight(), first -> new ArrayList<>())
+                    .add(i);
         }
-        places.sort(Comparator.comparingDouble(place -> members.get(place).weight()));
         List<Peers> peers = new ArrayList<>();
-        int from = 0;
-        for (int to = 1; to <= places.size(); to++) {
-            double weight = members.get(places.get(from)).weight();
-            if (to == places.size() || members.get(places.get(to)).weight() != weight) {
-                peers.add(peers(members, weight, places.subList(from, to)));
-                from = to;
-            }
-        }
+        byWeight.forEach((weight, places) -> peers.add(peers(members, weight, places)));
         return new Rendezvous(members, peers);
     }
 
@@ -111,21 +105,12 @@ public final class Rendezvous implements ReplicatedPlacement {
         return new Draw(peers.places[best], highest, peers.weight);
     }
 
-    @Override
-    public List<Member> replicas(long hash, int count) {
-        return replicas(hash, new PreferenceList(members, count, false), count);
-    }
-
-    @Override
-    public List<Member> replicasAcrossZones(long hash, int count) {
-        return replicas(hash, new PreferenceList(members, count, true), members.size());
-    }
-
     /** Adds members by descending score, from the candidates of each weight. */
-    private List<Member> replicas(long hash, PreferenceList list, int limit) {
+    @Override
+    List<Member> walk(long hash, PreferenceList list) {
         List<Draw> candidates = new ArrayList<>();
         for (Peers group : peers) {
-            candidates.addAll(highest(group, hash, limit));
+            candidates.addAll(highest(group, hash, list.maxCandidates()));
         }
         if (peers.size() > 1) {
             candidates.sort(Comparator.comparingDouble(Draw::score).reversed().thenComparingInt(Draw::place));
@@ -174,10 +159,5 @@ public final class Rendezvous implements ReplicatedPlacement {
     @Override
     public Rendezvous with(Members next) {
         return of(next);
-    }
-
-    @Override
-    public Members members() {
-        return members;
     }
 }

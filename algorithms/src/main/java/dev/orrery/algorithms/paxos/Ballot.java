@@ -21,13 +21,12 @@ public record Ballot(long round, NodeId proposer) implements Comparable<Ballot> 
     /** Writes it to bytes. */
     public void writeTo(ByteWriter out) {
         out.putLong(round);
-        out.putInt(proposer.index());
-        out.putString(proposer.name());
+        out.putNode(proposer);
     }
 
     /** Reads what {@link #writeTo} wrote. */
     public static Ballot readFrom(ByteReader in) {
-        return new Ballot(in.getLong(), new NodeId(in.getInt(), in.getString()));
+        return new Ballot(in.getLong(), in.getNode());
     }
 
     /** Returns round and proposer, such as {@code 2.n1}. */

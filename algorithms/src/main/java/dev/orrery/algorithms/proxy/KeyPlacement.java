@@ -9,9 +9,9 @@ import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.algorithms.hashing.Server;
 import dev.orrery.algorithms.hashing.ServerList;
+import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.system.Options;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +90,7 @@ final class KeyPlacement {
     }
 
     private static Placement slots(List<ServerConfig> servers, Members members) {
-        int[] owners = new int[RedisSlots.SLOTS];
-        Arrays.fill(owners, -1);
+        int[] owners = IntArrays.filled(RedisSlots.SLOTS, -1);
         for (ServerConfig server : servers) {
             for (int slot : server.slots().stream().toArray()) {
                 if (slot >= owners.length || owners[slot] >= 0) {

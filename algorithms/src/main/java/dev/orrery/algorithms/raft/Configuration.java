@@ -162,24 +162,16 @@ public record Configuration(long version, List<NodeId> voters, List<NodeId> outg
     void writeTo(ByteWriter out) {
         out.putLong(version);
         for (List<NodeId> part : List.of(voters, outgoing, learners)) {
-            out.putInt(part.size());
-            for (NodeId server : part) {
-                out.putInt(server.index());
-                out.putString(server.name());
-            }
+            out.putList(part, out::putNode);
         }
     }
 
     static Configuration readFrom(ByteReader in) {
-        return new Configuration(in.getLong(), readServers(in), readServers(in), readServers(in));
-    }
-
-    private static List<NodeId> readServers(ByteReader in) {
-        List<NodeId> servers = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
-            servers.add(new NodeId(in.getInt(), in.getString()));
-        }
-        return servers;
+        return new Configuration(
+                in.getLong(),
+                in.getList(ByteReader::getNode),
+                in.getList(ByteReader::getNode),
+                in.getList(ByteReader::getNode));
     }
 
     @Override

@@ -31,8 +31,7 @@ final class StateRecords {
         out.putLong(currentTerm);
         out.putByte((byte) ((votedFor == null ? 0 : VOTE) | (whole ? DISCARDED : 0)));
         if (votedFor != null) {
-            out.putInt(votedFor.index());
-            out.putString(votedFor.name());
+            out.putNode(votedFor);
         }
         if (whole) {
             out.putLong(firstIndex - 1);
@@ -51,7 +50,7 @@ final class StateRecords {
         ByteReader in = new ByteReader(record);
         long currentTerm = in.getLong();
         byte flags = in.getByte();
-        NodeId votedFor = (flags & VOTE) == 0 ? null : new NodeId(in.getInt(), in.getString());
+        NodeId votedFor = (flags & VOTE) == 0 ? null : in.getNode();
         if ((flags & DISCARDED) != 0) {
             log.restart(in.getLong(), in.getLong());
         }

@@ -110,11 +110,7 @@ public final class KeyValueStore implements StateMachine {
     @Override
     public byte[] snapshot() {
         ByteWriter out = new ByteWriter();
-        out.putInt(values.size());
-        values.forEach((key, value) -> {
-            out.putValue(key);
-            out.putValue(value);
-        });
+        out.putMap(values, out::putValue, out::putValue);
         return out.toByteArray();
     }
 
@@ -122,9 +118,7 @@ public final class KeyValueStore implements StateMachine {
     public void restore(byte[] snapshot) {
         values.clear();
         ByteReader.readAll(snapshot, in -> {
-            for (int left = in.getInt(); left > 0; left--) {
-                write(in.getValue(), in.getValue());
-            }
+            in.forEach(() -> write(in.getValue(), in.getValue()));
         });
     }
 

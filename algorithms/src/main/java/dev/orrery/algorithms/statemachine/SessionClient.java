@@ -62,22 +62,14 @@ public final class SessionClient implements Client {
      * @param isRead whether an operation, given by its name, is a read
      */
     public SessionClient(Host host, List<NodeId> servers, long retryNanos, Predicate<String> isRead) {
-        this(host, () -> servers, retryNanos, isRead);
+        this(host, Driver.none(host), () -> servers, retryNanos, isRead);
     }
 
     /**
-     * Creates a client of a cluster whose membership changes.
+     * Creates a client with a driver, for a cluster whose membership may change.
      *
      * @param directory all servers that may receive requests, at least one; read again, as name services are, after each round of
      *     the members without success. It includes servers that have left, since these know the members that came after them
-     */
-    public SessionClient(Host host, Supplier<List<NodeId>> directory, long retryNanos, Predicate<String> isRead) {
-        this(host, Driver.none(host), directory, retryNanos, isRead);
-    }
-
-    /**
-     * Creates a client with a driver.
-     *
      * @param driver decides on servers, retries and delays, as far as it is configured
      * @param retryNanos the time after which a request is sent to another server, unless the driver has one; more than 0
      */

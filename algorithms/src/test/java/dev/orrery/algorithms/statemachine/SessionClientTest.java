@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.disk.CrashPolicy;
+import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.network.Block;
 import dev.orrery.sim.network.Imposed;
 import dev.orrery.sim.network.LinkCondition;
@@ -80,7 +81,7 @@ final class SessionClientTest {
         private int next;
 
         SequentialProcess(Host host, List<Invocation> invocations) {
-            this.client = new SessionClient(host, () -> directory, RETRY, KeyValueStore::isRead);
+            this.client = new SessionClient(host, Driver.none(host), () -> directory, RETRY, KeyValueStore::isRead);
             this.invocations = invocations;
         }
 

@@ -14,10 +14,6 @@ import dev.orrery.algorithms.dynamo.version.Siblings.Version;
 import dev.orrery.algorithms.dynamo.version.VersionVector;
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
-import dev.orrery.sim.node.NodeId;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
 
 /** The encoding of journal records as bytes. */
 final class RecordFormat {
@@ -46,13 +42,13 @@ final class RecordFormat {
             out.putString(dropped.key());
         } else if (record instanceof Hinted hinted) {
             out.putByte((byte) 5);
-            put(out, hinted.home());
+            out.putNode(hinted.home());
             out.putString(hinted.object().key());
             put(out, hinted.object().siblings());
             out.putLong(hinted.since());
         } else if (record instanceof HandedOff handedOff) {
             out.putByte((byte) 6);
-            put(out, handedOff.home());
+            out.putNode(handedOff.home());
             out.putString(handedOff.key());
         }
         return out.toByteArray();
@@ -72,47 +68,35 @@ final class RecordFormat {
             case 2 -> new Fetched(in.getInt(), in.getLong());
             case 3 -> new Stored(in.getString(), siblings(in));
             case 4 -> new Dropped(in.getString());
-            case 5 -> new Hinted(node(in), new KeyedObject(in.getString(), siblings(in)), in.getLong());
-            case 6 -> new HandedOff(node(in), in.getString());
+            case 5 -> new Hinted(in.getNode(), new KeyedObject(in.getString(), siblings(in)), in.getLong());
+            case 6 -> new HandedOff(in.getNode(), in.getString());
             default -> throw new IllegalArgumentException("unknown kind of journal record: " + kind);
         };
     }
 
-    private static void put(ByteWriter out, NodeId node) {
-        out.putInt(node.index());
-        out.putString(node.name());
-    }
-
-    private static NodeId node(ByteReader in) {
-        return new NodeId(in.getInt(), in.getString());
-    }
-
     private static void put(ByteWriter out, View view) {
         out.putLong(view.epoch());
-        out.putInt(view.members().size());
-        for (View.Member member : view.members()) {
-            put(out, member.node());
+        out.putList(view.members(), member -> {
+            out.putNode(member.node());
             out.putInt(member.disk());
-        }
+        });
     }
 
     private static View view(ByteReader in) {
-        return new View(in.getLong(), list(in, each -> new View.Member(node(each), each.getInt())));
+        return new View(in.getLong(), in.getList(each -> new View.Member(each.getNode(), each.getInt())));
     }
 
     private static void put(ByteWriter out, Siblings siblings) {
-        out.putInt(siblings.seen().last().size());
-        siblings.seen().last().forEach(dot -> put(out, dot));
-        out.putInt(siblings.versions().size());
-        for (Version version : siblings.versions()) {
+        out.putList(siblings.seen().last(), dot -> put(out, dot));
+        out.putList(siblings.versions(), version -> {
             put(out, version.dot());
             out.putLong(version.wallTime());
             out.putValue(version.value());
-        }
+        });
     }
 
     private static Siblings siblings(ByteReader in) {
-        return new Siblings(new VersionVector(list(in, RecordFormat::dot)), list(in, RecordFormat::version));
+        return new Siblings(new VersionVector(in.getList(RecordFormat::dot)), in.getList(RecordFormat::version));
     }
 
     private static Version version(ByteReader in) {
@@ -121,21 +105,12 @@ final class RecordFormat {
     }
 
     private static void put(ByteWriter out, Dot dot) {
-        put(out, dot.coordinator());
+        out.putNode(dot.coordinator());
         out.putLong(dot.life());
         out.putLong(dot.counter());
     }
 
     private static Dot dot(ByteReader in) {
-        return new Dot(node(in), in.getLong(), in.getLong());
-    }
-
-    private static <T> List<T> list(ByteReader in, Function<ByteReader, T> element) {
-        int size = in.getInt();
-        List<T> list = new ArrayList<>();
-        for (int i = 0; i < size; i++) {
-            list.add(element.apply(in));
-        }
-        return list;
+        return new Dot(in.getNode(), in.getLong(), in.getLong());
     }
 }

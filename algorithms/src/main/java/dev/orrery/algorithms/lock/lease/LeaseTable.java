@@ -119,14 +119,8 @@ final class LeaseTable implements StateMachine {
     public byte[] snapshot() {
         ByteWriter out = new ByteWriter();
         out.putLong(revision);
-        out.putInt(leases.size());
-        leases.forEach((lease, nanos) -> {
-            out.putLong(lease);
-            out.putLong(nanos);
-        });
-        out.putInt(keys.size());
-        keys.forEach((lease, key) -> {
-            out.putLong(lease);
+        out.putMap(leases, out::putLong, out::putLong);
+        out.putMap(keys, out::putLong, key -> {
             out.putLong(key.acquisition());
             out.putLong(key.createRevision());
         });
@@ -139,12 +133,8 @@ final class LeaseTable implements StateMachine {
         keys.clear();
         ByteReader.readAll(snapshot, in -> {
             revision = in.getLong();
-            for (int left = in.getInt(); left > 0; left--) {
-                leases.put(in.getLong(), in.getLong());
-            }
-            for (int left = in.getInt(); left > 0; left--) {
-                keys.put(in.getLong(), new Key(in.getLong(), in.getLong()));
-            }
+            in.forEach(() -> leases.put(in.getLong(), in.getLong()));
+            in.forEach(() -> keys.put(in.getLong(), new Key(in.getLong(), in.getLong())));
         });
     }
 }

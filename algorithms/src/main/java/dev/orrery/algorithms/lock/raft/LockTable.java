@@ -161,9 +161,7 @@ public final class LockTable implements StateMachine {
         out.putLong(now);
         out.putLong(restsUntil);
         out.putLong(fence);
-        out.putInt(queue.size());
-        queue.forEach((session, place) -> {
-            out.putLong(session);
+        out.putMap(queue, out::putLong, place -> {
             out.putLong(place.acquisition());
             out.putLong(place.heard());
             out.putLong(place.fence());
@@ -178,9 +176,7 @@ public final class LockTable implements StateMachine {
             now = in.getLong();
             restsUntil = in.getLong();
             fence = in.getLong();
-            for (int left = in.getInt(); left > 0; left--) {
-                queue.put(in.getLong(), new Place(in.getLong(), in.getLong(), in.getLong()));
-            }
+            in.forEach(() -> queue.put(in.getLong(), new Place(in.getLong(), in.getLong(), in.getLong())));
         });
     }
 }

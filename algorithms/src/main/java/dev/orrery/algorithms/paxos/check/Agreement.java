@@ -7,8 +7,8 @@ import dev.orrery.algorithms.paxos.Proposal;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.explore.Fingerprint;
 import dev.orrery.sim.node.NodeId;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -22,12 +22,11 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = STABLE, since = "0.1.0")
 public final class Agreement extends PaxosInvariant {
-    private final List<Votes> proposals = new ArrayList<>();
+    /** The acceptors of each proposal. */
+    private final Map<Proposal, Set<NodeId>> proposals = new LinkedHashMap<>();
+
     private @Nullable Proposal chosen;
     private long learned;
-
-    /** The acceptors of a proposal. */
-    private record Votes(Proposal proposal, Set<NodeId> acceptors) {}
 
     @Override
     public String name() {
@@ -57,8 +56,8 @@ public final class Agreement extends PaxosInvariant {
     }
 
     private @Nullable String vote(NodeId acceptor, Proposal proposal, int quorum) {
-        Votes votes = votes(proposal);
-        if (!votes.acceptors().add(acceptor) || votes.acceptors().size() < quorum) {
+        Set<NodeId> acceptors = proposals.computeIfAbsent(proposal, first -> new TreeSet<>());
+        if (!acceptors.add(acceptor) || acceptors.size() < quorum) {
             return null;
         }
         if (chosen == null) {
@@ -67,27 +66,16 @@ public final class Agreement extends PaxosInvariant {
         return Objects.equals(chosen.value(), proposal.value())
                 ? null
                 : "two values were chosen: " + chosen.value() + " by proposal " + chosen.ballot() + ", and "
-                        + proposal.value() + " by proposal " + proposal.ballot() + ", which " + votes.acceptors()
+                        + proposal.value() + " by proposal " + proposal.ballot() + ", which " + acceptors
                         + " have accepted";
-    }
-
-    private Votes votes(Proposal proposal) {
-        for (Votes votes : proposals) {
-            if (votes.proposal().equals(proposal)) {
-                return votes;
-            }
-        }
-        Votes fresh = new Votes(proposal, new TreeSet<>());
-        proposals.add(fresh);
-        return fresh;
     }
 
     @Override
     public void fingerprint(Fingerprint into) {
         into.value(chosen == null ? null : chosen.value());
         into.unordered(
-                proposals,
-                (print, votes) -> print.value(votes.proposal()).unordered(votes.acceptors(), Fingerprint::value));
+                proposals.entrySet(),
+                (print, votes) -> print.value(votes.getKey()).unordered(votes.getValue(), Fingerprint::value));
     }
 
     @Override

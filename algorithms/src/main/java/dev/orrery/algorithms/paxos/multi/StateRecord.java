@@ -7,7 +7,6 @@ import dev.orrery.algorithms.paxos.Proposal;
 import dev.orrery.algorithms.paxos.multi.MultiPaxosMessage.NoOp;
 import dev.orrery.algorithms.paxos.multi.MultiPaxosMessage.Vote;
 import dev.orrery.algorithms.statemachine.Command;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +40,11 @@ record StateRecord(@Nullable Ballot promised, long firstInstance, long chosenThr
             out.putLong(firstInstance);
         }
         out.putLong(chosenThrough);
-        out.putInt(votes.size());
-        for (Vote vote : votes) {
+        out.putList(votes, vote -> {
             out.putLong(vote.instance());
             vote.proposal().ballot().writeTo(out);
             writeValue(vote.proposal().value(), out);
-        }
+        });
         return out.toByteArray();
     }
 
@@ -65,10 +63,8 @@ record StateRecord(@Nullable Ballot promised, long firstInstance, long chosenThr
         Ballot promised = (parts & PROMISED) == 0 ? null : Ballot.readFrom(in);
         long firstInstance = (parts & CUT) == 0 ? 1 : in.getLong();
         long chosenThrough = in.getLong();
-        List<Vote> votes = new ArrayList<>();
-        for (int left = in.getInt(); left > 0; left--) {
-            votes.add(new Vote(in.getLong(), new Proposal(Ballot.readFrom(in), readValue(in))));
-        }
+        List<Vote> votes =
+                in.getList(vote -> new Vote(vote.getLong(), new Proposal(Ballot.readFrom(vote), readValue(vote))));
         return new StateRecord(promised, firstInstance, chosenThrough, votes);
     }
 

@@ -152,21 +152,10 @@ public final class LockService implements StateMachine, LockTable.Listener {
         ByteWriter out = new ByteWriter();
         out.putLong(now);
         out.putLong(token);
-        out.putInt(heard.size());
-        heard.forEach((session, at) -> {
-            out.putLong(session);
-            out.putLong(at);
-        });
-        out.putInt(sessions.size());
-        sessions.forEach((transaction, session) -> {
-            out.putValue(transaction.state());
-            out.putLong(session);
-        });
-        out.putInt(aborted.size());
-        aborted.forEach((transaction, refusal) -> {
-            out.putValue(transaction.state());
-            out.putValue(refusal.toValue());
-        });
+        out.putMap(heard, out::putLong, out::putLong);
+        out.putMap(sessions, transaction -> out.putValue(transaction.state()), out::putLong);
+        out.putMap(
+                aborted, transaction -> out.putValue(transaction.state()), refusal -> out.putValue(refusal.toValue()));
         out.putValue(ranges.keys());
         out.putValue(table.state());
         return out.toByteArray();
@@ -180,15 +169,9 @@ public final class LockService implements StateMachine, LockTable.Listener {
         ByteReader.readAll(snapshot, in -> {
             now = in.getLong();
             token = in.getLong();
-            for (int left = in.getInt(); left > 0; left--) {
-                heard.put(in.getLong(), in.getLong());
-            }
-            for (int left = in.getInt(); left > 0; left--) {
-                sessions.put(TransactionId.of(in.getValue()), in.getLong());
-            }
-            for (int left = in.getInt(); left > 0; left--) {
-                aborted.put(TransactionId.of(in.getValue()), (Refused) LockAnswer.of(in.getValue()));
-            }
+            in.forEach(() -> heard.put(in.getLong(), in.getLong()));
+            in.forEach(() -> sessions.put(TransactionId.of(in.getValue()), in.getLong()));
+            in.forEach(() -> aborted.put(TransactionId.of(in.getValue()), (Refused) LockAnswer.of(in.getValue())));
             ranges.restore((List<?>) Objects.requireNonNull(in.getValue()));
             table.restore((List<?>) Objects.requireNonNull(in.getValue()));
         });

@@ -2,13 +2,13 @@ package dev.orrery.algorithms.transaction.timestamp;
 
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.algorithms.statemachine.LeaderSearch;
+import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Response;
 import dev.orrery.sim.node.Timer;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -42,8 +42,7 @@ final class GroupCalls {
         leaders = groups.all().stream()
                 .map(members -> new LeaderSearch(() -> members, host.random()))
                 .toList();
-        patience = new int[leaders.size()];
-        Arrays.fill(patience, 1);
+        patience = IntArrays.filled(leaders.size(), 1);
         silent = new int[leaders.size()];
     }
 

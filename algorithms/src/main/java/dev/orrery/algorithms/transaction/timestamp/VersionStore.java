@@ -248,39 +248,19 @@ final class VersionStore implements StateMachine {
     @Override
     public byte[] snapshot() {
         ByteWriter out = new ByteWriter();
-        out.putInt(versions.size());
-        versions.forEach((key, ofKey) -> {
-            out.putValue(key);
-            out.putInt(ofKey.size());
-            ofKey.forEach((timestamp, value) -> {
-                out.putLong(timestamp);
-                out.putValue(value);
-            });
-        });
-        out.putInt(intents.size());
-        intents.forEach((key, intent) -> {
-            out.putValue(key);
+        out.putMap(versions, out::putValue, ofKey -> out.putMap(ofKey, out::putLong, out::putValue));
+        out.putMap(intents, out::putValue, intent -> {
             out.putValue(intent.transaction().state());
             out.putInt(intent.decider());
             out.putLong(intent.timestamp());
             out.putValue(intent.value());
         });
-        out.putInt(outcomes.size());
-        outcomes.forEach((transaction, timestamp) -> {
-            out.putValue(transaction.state());
-            out.putLong(timestamp);
-        });
-        out.putInt(staged.size());
-        staged.forEach((transaction, record) -> {
-            out.putValue(transaction.state());
+        out.putMap(outcomes, transaction -> out.putValue(transaction.state()), out::putLong);
+        out.putMap(staged, transaction -> out.putValue(transaction.state()), record -> {
             out.putLong(record.timestamp());
             out.putValue(record.participants());
         });
-        out.putInt(bounds.size());
-        bounds.forEach((name, bound) -> {
-            out.putString(name);
-            out.putLong(bound);
-        });
+        out.putMap(bounds, out::putString, out::putLong);
         out.putLong(collectedTo);
         return out.toByteArray();
     }
@@ -298,30 +278,22 @@ final class VersionStore implements StateMachine {
                 Object key = in.getValue();
                 NavigableMap<Long, @Nullable Object> ofKey = new TreeMap<>();
                 versions.put(key, ofKey);
-                for (int left = in.getInt(); left > 0; left--) {
-                    ofKey.put(in.getLong(), in.getValue());
-                }
+                in.forEach(() -> ofKey.put(in.getLong(), in.getValue()));
                 if (ofKey.size() > 1) {
                     replaced.add(key);
                 }
             }
-            for (int left = in.getInt(); left > 0; left--) {
-                intents.put(
-                        in.getValue(),
-                        new Intent(TransactionId.of(in.getValue()), in.getInt(), in.getLong(), in.getValue()));
-            }
+            in.forEach(() -> intents.put(
+                    in.getValue(),
+                    new Intent(TransactionId.of(in.getValue()), in.getInt(), in.getLong(), in.getValue())));
             for (int left = in.getInt(); left > 0; left--) {
                 TransactionId transaction = TransactionId.of(in.getValue());
                 outcomes.put(transaction, in.getLong());
                 listener.accept(new Outcome(transaction, outcomes.get(transaction) != ABORTED));
             }
-            for (int left = in.getInt(); left > 0; left--) {
-                staged.put(TransactionId.of(in.getValue()), staged(in.getLong(), (List<?>)
-                        Objects.requireNonNull(in.getValue())));
-            }
-            for (int left = in.getInt(); left > 0; left--) {
-                bounds.put(in.getString(), in.getLong());
-            }
+            in.forEach(() -> staged.put(TransactionId.of(in.getValue()), staged(in.getLong(), (List<?>)
+                    Objects.requireNonNull(in.getValue()))));
+            in.forEach(() -> bounds.put(in.getString(), in.getLong()));
             collectedTo = in.getLong();
         });
     }
