@@ -3,33 +3,13 @@ package dev.orrery.scenarios.bench;
 /** The units of the figures of a benchmark. */
 enum FigureUnit {
     /** Events per second. */
-    EVENTS_PER_SECOND("events/s", 1_000) {
-        @Override
-        double figure(double perSecond) {
-            return perSecond;
-        }
-    },
+    EVENTS_PER_SECOND("events/s", 1_000),
     /** Operations of clients per second. */
-    OPERATIONS_PER_SECOND("operations/s", 100) {
-        @Override
-        double figure(double perSecond) {
-            return perSecond;
-        }
-    },
+    OPERATIONS_PER_SECOND("operations/s", 100),
     /** States per second that a search visits. */
-    STATES_PER_SECOND("states/s", 1_000) {
-        @Override
-        double figure(double perSecond) {
-            return perSecond;
-        }
-    },
+    STATES_PER_SECOND("states/s", 1_000),
     /** Keys per second that are hashed, and perhaps located. */
-    KEYS_PER_SECOND("keys/s", 1_000) {
-        @Override
-        double figure(double perSecond) {
-            return perSecond;
-        }
-    },
+    KEYS_PER_SECOND("keys/s", 1_000),
     /** Microseconds per change. */
     MICROSECONDS("us", 2) {
         @Override
@@ -63,5 +43,7 @@ enum FigureUnit {
     }
 
     /** Returns the figure in this unit. */
-    abstract double figure(double perSecond);
+    double figure(double perSecond) {
+        return perSecond;
+    }
 }

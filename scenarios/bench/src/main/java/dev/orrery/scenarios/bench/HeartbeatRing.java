@@ -8,6 +8,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.Timer;
 import dev.orrery.sim.random.Seed;
+import java.util.List;
 
 /** Nodes in a ring that send a heartbeat to both neighbours every 50 ms, and do nothing else. */
 final class HeartbeatRing {
@@ -19,14 +20,11 @@ final class HeartbeatRing {
 
     static Work among(int nodes) {
         Simulation simulation = new Simulation(new Seed(42), SimulationConfig.DEFAULT);
-        NodeId[] ring = new NodeId[nodes];
+        List<NodeId> ring = BareCluster.ids(nodes);
         for (int i = 0; i < nodes; i++) {
-            ring[i] = new NodeId(i, "n" + (i + 1));
-        }
-        for (int i = 0; i < nodes; i++) {
-            NodeId left = ring[(i + nodes - 1) % nodes];
-            NodeId right = ring[(i + 1) % nodes];
-            simulation.add(ring[i].name(), host -> new Neighbour(host, left, right));
+            NodeId left = ring.get((i + nodes - 1) % nodes);
+            NodeId right = ring.get((i + 1) % nodes);
+            simulation.add(ring.get(i).name(), host -> new Neighbour(host, left, right));
         }
         return events -> {
             long before = simulation.digest().events();

@@ -10,11 +10,6 @@ import dev.orrery.algorithms.lock.ricartagrawala.RicartAgrawalaLock;
 import dev.orrery.algorithms.lock.section.CriticalSection;
 import dev.orrery.algorithms.lock.suzukikasami.SuzukiKasamiLock;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.SimulationConfig;
-import dev.orrery.sim.check.Check;
-import dev.orrery.sim.disk.DiskConfig;
-import dev.orrery.sim.network.NetworkConfig;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.KeyDistribution;
 import dev.orrery.sim.random.Seed;
@@ -26,6 +21,7 @@ import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Each lock with eight clients in critical sections, without faults, with all its invariants checked. */
 final class LockBenchmarks {
@@ -74,25 +70,8 @@ final class LockBenchmarks {
     }
 
     private static Simulation begin(SystemProvider lock, int nodes, long seed) {
-        NetworkConfig usual = NetworkConfig.DEFAULT;
-        Simulation simulation = new Simulation(
-                new Seed(seed),
-                new SimulationConfig(
-                        new NetworkConfig(Distribution.exponential(MS), usual.loss(), usual.duplicate()),
-                        DiskConfig.DEFAULT,
-                        SimulationConfig.DEFAULT.stepBudget()));
-        for (Check check : lock.checks()) {
-            if (check instanceof Check.OnNodes onNodes) {
-                simulation.watch(onNodes.make().get());
-            }
-        }
-        List<NodeId> servers = new ArrayList<>();
-        for (int i = 0; i < nodes; i++) {
-            servers.add(new NodeId(i, "n" + (i + 1)));
-        }
-        Cluster cluster = lock.cluster(servers, Options.initial(lock.options()));
-        simulation.observe(cluster.observer());
-        servers.forEach(server -> simulation.add(server.name(), cluster::server));
+        Simulation simulation = new Simulation(new Seed(seed), MessageRing.CONFIG);
+        Cluster cluster = BareCluster.start(simulation, lock, nodes, Map.of(), name -> true);
         CriticalSection sections = new CriticalSection();
         WorkloadConfig workload = new WorkloadConfig(
                 Options.initial(sections.options()), CLIENTS, KeyDistribution.uniform(1), sections.mix());

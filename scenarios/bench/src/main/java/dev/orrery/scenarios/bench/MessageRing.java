@@ -3,8 +3,6 @@ package dev.orrery.scenarios.bench;
 import dev.orrery.sim.Scrutiny;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
-import dev.orrery.sim.disk.DiskConfig;
-import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
@@ -12,12 +10,14 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import java.util.List;
 
 /** A ring of n nodes with n messages in transit: a node that receives one sends one to its neighbour. */
 final class MessageRing {
     private static final long MEAN_LATENCY = 1_000_000;
     private static final int TRACED_EVENTS = 100_000;
-    private static final Distribution LATENCY = Distribution.exponential(MEAN_LATENCY);
+    static final Distribution LATENCY = Distribution.exponential(MEAN_LATENCY);
+    static final SimulationConfig CONFIG = BareCluster.config(LATENCY);
 
     private MessageRing() {}
 
@@ -34,14 +34,11 @@ final class MessageRing {
     }
 
     private static Work simulated(int nodes, Scrutiny scrutiny) {
-        Simulation simulation = new Simulation(new Seed(42), config(), scrutiny);
-        NodeId[] ring = new NodeId[nodes];
+        Simulation simulation = new Simulation(new Seed(42), CONFIG, scrutiny);
+        List<NodeId> ring = BareCluster.ids(nodes);
         for (int i = 0; i < nodes; i++) {
-            ring[i] = new NodeId(i, "n" + (i + 1));
-        }
-        for (int i = 0; i < nodes; i++) {
-            NodeId next = ring[(i + 1) % nodes];
-            simulation.add(ring[i].name(), host -> new Player(host, next));
+            NodeId next = ring.get((i + 1) % nodes);
+            simulation.add(ring.get(i).name(), host -> new Player(host, next));
         }
         return events -> {
             long before = simulation.digest().events();
@@ -49,12 +46,6 @@ final class MessageRing {
             simulation.runUntil(simulation.now() + duration);
             return simulation.digest().events() - before;
         };
-    }
-
-    private static SimulationConfig config() {
-        NetworkConfig usual = NetworkConfig.DEFAULT;
-        return new SimulationConfig(
-                new NetworkConfig(LATENCY, usual.loss(), usual.duplicate()), DiskConfig.DEFAULT, 1_000_000);
     }
 
     /** Uses the minimal heap: a node is a number, and a message is a number in the order of events. */

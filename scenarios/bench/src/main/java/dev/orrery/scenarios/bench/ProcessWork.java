@@ -9,11 +9,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A series of complete processes, whose CPU time the shell measures. */
 final class ProcessWork implements Work {
@@ -116,13 +114,5 @@ final class ProcessWork implements Work {
 
     private static long nanos(String minutes, String seconds) {
         return (long) ((60 * Long.parseLong(minutes) + Double.parseDouble(seconds)) * 1e9);
-    }
-
-    static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

@@ -4,13 +4,8 @@ import dev.orrery.algorithms.raft.kv.RaftKv;
 import dev.orrery.scenarios.run.TraceThreads;
 import dev.orrery.sim.Scrutiny;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.SimulationConfig;
-import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.linearizability.LinearizabilityCheck;
 import dev.orrery.sim.check.model.KeyValueModel;
-import dev.orrery.sim.disk.DiskConfig;
-import dev.orrery.sim.network.NetworkConfig;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.KeyDistribution;
 import dev.orrery.sim.random.Seed;
@@ -30,6 +25,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +38,6 @@ final class RaftBenchmarks {
     private static final int SERVERS = 5;
     private static final int CLIENTS = 8;
     private static final long SECOND = 1_000_000_000;
-    private static final long MEAN_LATENCY = 1_000_000;
 
     /** The number of events after which a new run begins, as in a sweep. */
     private static final long EVENTS_PER_RUN = 500_000;
@@ -61,7 +56,7 @@ final class RaftBenchmarks {
                         "raft operations, against MicroRaft",
                         FigureUnit.OPERATIONS_PER_SECOND,
                         RaftBenchmarks::operations,
-                        () -> new MicroRaftGroup(SERVERS, CLIENTS, Distribution.exponential(MEAN_LATENCY))::run,
+                        () -> new MicroRaftGroup(SERVERS, CLIENTS, MessageRing.LATENCY)::run,
                         new Goal("ratio", 1)),
                 new BenchmarkCase("raft invariants", () -> runs(Extra.NONE), () -> runs(Extra.NO_INVARIANTS)),
                 new BenchmarkCase("raft trace in memory", () -> runs(Extra.TRACE_IN_MEMORY), () -> runs(Extra.NONE)),
@@ -128,7 +123,7 @@ final class RaftBenchmarks {
             @Nullable TraceThreads writing) {
         static Run begin(long seed, Extra extra) {
             Scrutiny scrutiny = Scrutiny.DEFAULT.tracing(extra.inMemory);
-            Simulation simulation = new Simulation(new Seed(seed), config(), scrutiny);
+            Simulation simulation = new Simulation(new Seed(seed), MessageRing.CONFIG, scrutiny);
             OutputStream trace = extra == Extra.TRACE_ON_DISK ? unnamedFile() : null;
             TraceThreads writing = trace == null ? null : new TraceThreads();
             if (trace != null && writing != null) {
@@ -156,42 +151,19 @@ final class RaftBenchmarks {
 
     /** Returns work whose events are whole simulations: each is created, booted and discarded. */
     private static Work setUps() {
-        long[] seed = {0};
-        return events -> {
-            for (long i = 0; i < events; i++) {
-                Run.begin(seed[0]++, Extra.NONE).simulation().runUntil(0);
-            }
-            return events;
-        };
+        return SweepBenchmarks.bySeed(seed -> {
+            Run.begin(seed, Extra.NONE).simulation().runUntil(0);
+            return 1;
+        });
     }
 
     private static void populate(Simulation simulation, boolean invariants) {
-        RaftKv raft = new RaftKv();
-        for (Check check : raft.checks()) {
-            if (invariants && check instanceof Check.OnNodes onNodes) {
-                simulation.watch(onNodes.make().get());
-            }
-        }
-        List<NodeId> servers = new ArrayList<>();
-        for (int i = 0; i < SERVERS; i++) {
-            servers.add(new NodeId(i, "n" + (i + 1)));
-        }
-        Cluster cluster = raft.cluster(servers, Options.initial(raft.options()));
-        simulation.observe(cluster.observer());
-        servers.forEach(server -> simulation.add(server.name(), cluster::server));
+        Cluster cluster = BareCluster.start(simulation, new RaftKv(), SERVERS, Map.of(), name -> invariants);
         Register register = new Register();
         WorkloadConfig workload = new WorkloadConfig(
                 Options.initial(register.options()), CLIENTS, KeyDistribution.zipfian(16), register.mix());
         Load load = new Load.Closed(CLIENTS, Distribution.constant(0));
         Clients.add(simulation, cluster, register.workload(workload), load, SECOND);
-    }
-
-    private static SimulationConfig config() {
-        NetworkConfig usual = NetworkConfig.DEFAULT;
-        return new SimulationConfig(
-                new NetworkConfig(Distribution.exponential(MEAN_LATENCY), usual.loss(), usual.duplicate()),
-                DiskConfig.DEFAULT,
-                SimulationConfig.DEFAULT.stepBudget());
     }
 
     private static TraceHeader header(long seed) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.bench;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
@@ -20,14 +21,11 @@ import dev.orrery.sim.system.SetupException;
 import dev.orrery.supervisor.NativeProgram;
 import dev.orrery.supervisor.RealServers;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -90,22 +88,19 @@ final class RealBenchmarks {
     /** Returns runs of a scenario that stop the benchmark if its servers do not work, because such runs would look fast. */
     static Work served(String scenario) {
         Subject subject = SweepBenchmarks.subject(scenario);
-        long[] seed = {0};
-        return runs -> {
-            for (long i = 0; i < runs; i++) {
-                RunResult result =
-                        Runs.run(subject, new Seed(seed[0]++), RunOptions.LEAN).result();
-                for (CheckVerdict check : result.checks()) {
-                    if (check.name().equals(StandingCheck.PROGRAMS_RUN.text()) && check.verdict() != Verdict.PASS) {
-                        throw notWorking(result.system().name(), check.message());
-                    }
-                }
-                if (result.operations().ok() == 0) {
-                    throw notWorking(result.system().name(), "no request succeeded");
+        return SweepBenchmarks.bySeed(seed -> {
+            RunResult result =
+                    Runs.run(subject, new Seed(seed), RunOptions.LEAN).result();
+            for (CheckVerdict check : result.checks()) {
+                if (check.name().equals(StandingCheck.PROGRAMS_RUN.text()) && check.verdict() != Verdict.PASS) {
+                    throw notWorking(result.system().name(), check.message());
                 }
             }
-            return runs;
-        };
+            if (result.operations().ok() == 0) {
+                throw notWorking(result.system().name(), "no request succeeded");
+            }
+            return 1;
+        });
     }
 
     private static SetupException notWorking(String system, String reason) {
@@ -134,16 +129,14 @@ final class RealBenchmarks {
                         /* isUnsupported= */ false);
             }
             return SweepBenchmarks.runs(subject.text());
-        } catch (FolderException | IOException failed) {
+        } catch (FolderException failed) {
             throw new SetupException(
                     "cannot unpack examples/services: " + failed.getMessage(), /* isUnsupported= */ false);
         }
     }
 
-    private static String example(String name) throws IOException {
-        try (InputStream in = Objects.requireNonNull(RealBenchmarks.class.getResourceAsStream("services/" + name))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    private static String example(String name) {
+        return TextFile.resource(RealBenchmarks.class, "services/" + name);
     }
 
     private static Work postgres(Duration duration) {

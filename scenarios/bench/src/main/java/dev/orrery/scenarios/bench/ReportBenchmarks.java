@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.bench;
 
+import dev.orrery.scenarios.folder.FolderException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -24,11 +25,9 @@ final class ReportBenchmarks {
 
     static List<BenchmarkCase> all() {
         try {
-            Path directory = Files.createTempDirectory("orrery-bench");
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> delete(directory)));
-            return new ReportBenchmarks(directory).cases();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot create a temporary directory", failed);
+            return new ReportBenchmarks(ProcessWork.scratch().path()).cases();
+        } catch (FolderException failed) {
+            throw new UncheckedIOException(new IOException(failed));
         }
     }
 
@@ -80,13 +79,5 @@ final class ReportBenchmarks {
             }
         }
         return file.toString();
-    }
-
-    private static void delete(Path directory) {
-        try {
-            ProcessWork.delete(directory);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot delete " + directory, failed);
-        }
     }
 }

@@ -1,17 +1,14 @@
 package dev.orrery.scenarios.bench;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
-import dev.orrery.scenarios.run.RunOptions;
-import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Sweeps of five Raft servers over ten virtual seconds with random faults, 50 operations per second and all checks: the
@@ -41,11 +38,16 @@ final class SweepBenchmarks {
     /** Returns work that consists of runs, and counts their events. */
     static Work checked(String scenario) {
         Subject subject = subject(scenario);
+        return bySeed(seed -> run(subject, seed));
+    }
+
+    /** Returns work that runs one seed after the other, given a function that returns how much work a seed was. */
+    static Work bySeed(LongUnaryOperator run) {
         long[] seed = {0};
         return events -> {
             long done = 0;
             while (done < events) {
-                done += run(subject, seed[0]++);
+                done += run.applyAsLong(seed[0]++);
             }
             return done;
         };
@@ -54,21 +56,15 @@ final class SweepBenchmarks {
     /** Returns work like {@link #checked}, measured in runs. */
     static Work runs(String scenario) {
         Subject subject = subject(scenario);
-        long[] seed = {0};
-        return runs -> {
-            for (long i = 0; i < runs; i++) {
-                run(subject, seed[0]++);
-            }
-            return runs;
-        };
+        return bySeed(seed -> {
+            run(subject, seed);
+            return 1;
+        });
     }
 
     /** Runs a seed as a sweep does, and returns the number of its events. */
     private static long run(Subject subject, long seed) {
-        return Runs.run(subject, new Seed(seed), RunOptions.LEAN)
-                .result()
-                .extent()
-                .events();
+        return PctEstimates.events(subject, new Seed(seed), Progress.NONE);
     }
 
     private static Work besideAnother() {
@@ -99,15 +95,10 @@ final class SweepBenchmarks {
 
     /** Reads a valid scenario. */
     static Subject subject(String text) {
-        try {
-            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-            ScenarioReader.Reading reading = ScenarioReader.read("bench", new ByteArrayInputStream(bytes));
-            return Subject.of(
-                    Objects.requireNonNull(
-                            reading.scenario(), () -> reading.problems().toString()),
-                    text);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("memory cannot be read", impossible);
-        }
+        ScenarioReader.Reading reading = ScenarioReader.read("bench", text);
+        return Subject.of(
+                Objects.requireNonNull(
+                        reading.scenario(), () -> reading.problems().toString()),
+                text);
     }
 }

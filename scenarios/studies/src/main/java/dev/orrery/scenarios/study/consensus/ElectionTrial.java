@@ -8,6 +8,7 @@ import dev.orrery.algorithms.statemachine.ClientRequest;
 import dev.orrery.algorithms.statemachine.Command;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.statemachine.KeyValueStore;
+import dev.orrery.scenarios.bench.BareCluster;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
@@ -19,7 +20,6 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.DurationRange;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,7 +46,7 @@ final class ElectionTrial {
     /** The virtual time at which the crash is planned, in nanoseconds: all servers know the first leader by then. */
     private final long plannedAt;
 
-    private final List<NodeId> ids = new ArrayList<>();
+    private final List<NodeId> ids = BareCluster.ids(SERVERS);
     /** The servers that have received a message of the new leader. */
     private final Set<NodeId> reached = new TreeSet<>();
 
@@ -68,9 +68,6 @@ final class ElectionTrial {
         this.timeout = timeout;
         firstTimeout = Math.max(MIN_FIRST_TIMEOUT, 2 * electionNanos);
         plannedAt = SECOND + 10 * firstTimeout + 4 * timeout.max();
-        for (int i = 0; i < SERVERS; i++) {
-            ids.add(new NodeId(i, "n" + (i + 1)));
-        }
         for (NodeId id : ids) {
             // The clock of the first leader is exact, so the times of its heartbeats are known.
             long drift = id.index() == 0 ? 0 : random.between(-driftPpm, driftPpm);

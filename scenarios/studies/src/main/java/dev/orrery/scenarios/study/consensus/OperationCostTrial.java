@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.study.consensus;
 
+import dev.orrery.scenarios.bench.BareCluster;
 import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
@@ -19,7 +20,6 @@ import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.register.Register;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,21 +56,15 @@ final class OperationCostTrial {
 
     OperationCostTrial(Seed seed, MeasuredOperation measured, int servers) {
         simulation = new Simulation(seed, WORLD);
-        List<NodeId> ids = new ArrayList<>();
-        for (int i = 0; i < servers; i++) {
-            ids.add(new NodeId(i, "n" + (i + 1)));
-        }
         Map<String, String> options = new LinkedHashMap<>(RARE_HEARTBEATS);
         options.putAll(measured.options());
-        cluster = measured.system().cluster(ids, Options.of(measured.system().options(), options));
-        simulation.observe(cluster.observer());
         simulation.observe(new Observer() {
             @Override
             public void role(NodeId node, String role, long at) {
                 hasLeader |= role.equals("leader");
             }
         });
-        ids.forEach(id -> simulation.add(id.name(), cluster::server));
+        cluster = BareCluster.start(simulation, measured.system(), servers, options, name -> false);
         while (!hasLeader) {
             simulation.runUntil(simulation.now() + SECOND);
         }

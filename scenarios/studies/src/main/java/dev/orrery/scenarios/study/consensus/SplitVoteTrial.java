@@ -5,6 +5,7 @@ import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.RaftServer;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.statemachine.KeyValueStore;
+import dev.orrery.scenarios.bench.BareCluster;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
@@ -15,7 +16,6 @@ import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.DurationRange;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The first election of Raft servers whose election timeouts all start at the same time. */
@@ -53,10 +53,7 @@ final class SplitVoteTrial {
                 }
             }
         });
-        List<NodeId> ids = new ArrayList<>();
-        for (int i = 0; i < servers; i++) {
-            ids.add(new NodeId(i, "n" + (i + 1)));
-        }
+        List<NodeId> ids = BareCluster.ids(servers);
         for (int i = 0; i < servers; i++) {
             simulation.add(
                     ids.get(i).name(),

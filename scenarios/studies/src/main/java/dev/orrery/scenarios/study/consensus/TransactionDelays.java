@@ -3,14 +3,13 @@ package dev.orrery.scenarios.study.consensus;
 import dev.orrery.algorithms.raft.kv.RaftKv;
 import dev.orrery.algorithms.transaction.db.LockDb;
 import dev.orrery.algorithms.transaction.db.RaftTxn;
+import dev.orrery.scenarios.bench.BareCluster;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.Load;
@@ -48,13 +47,7 @@ record TransactionDelays(String name, SystemProvider system, Map<String, String>
     /** Returns the fewest delays of any transaction. Others have a coordinator that does not lead the first group. */
     long measure(Seed seed) {
         Simulation simulation = new Simulation(seed, OperationCostTrial.WORLD);
-        List<NodeId> ids = new ArrayList<>();
-        for (int i = 0; i < servers; i++) {
-            ids.add(new NodeId(i, "n" + (i + 1)));
-        }
-        Cluster cluster = system.cluster(ids, Options.of(system.options(), options));
-        simulation.observe(cluster.observer());
-        ids.forEach(id -> simulation.add(id.name(), cluster::server));
+        Cluster cluster = BareCluster.start(simulation, system, servers, options, invariant -> false);
         simulation.runUntil(AFTER_ELECTIONS);
         Clients.add(
                 simulation,

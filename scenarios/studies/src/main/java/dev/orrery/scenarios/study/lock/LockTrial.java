@@ -1,18 +1,14 @@
 package dev.orrery.scenarios.study.lock;
 
 import dev.orrery.algorithms.lock.section.CriticalSection;
+import dev.orrery.scenarios.bench.BareCluster;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Scrutiny;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.SimulationConfig;
-import dev.orrery.sim.check.Check;
-import dev.orrery.sim.disk.DiskConfig;
 import dev.orrery.sim.driver.DriverConfig;
-import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.KeyDistribution;
-import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Options;
@@ -36,7 +32,7 @@ final class LockTrial {
     static final long START_NANOS = 2_000_000_000L;
 
     private final Simulation simulation;
-    private final List<NodeId> servers = new ArrayList<>();
+    private final List<NodeId> servers;
     private final List<NodeId> clients;
 
     /**
@@ -63,26 +59,15 @@ final class LockTrial {
 
     /** Starts the servers, and the clients at {@link #START_NANOS}. */
     LockTrial(Seed seed, Setting setting, Observer observer) {
-        simulation = new Simulation(
-                seed,
-                new SimulationConfig(
-                        new NetworkConfig(setting.latency(), Probability.NEVER, Probability.NEVER),
-                        DiskConfig.DEFAULT,
-                        SimulationConfig.DEFAULT.stepBudget()),
-                Scrutiny.DEFAULT.goingOn());
-        SystemProvider system = setting.system();
-        for (Check check : system.checks()) {
-            if (check instanceof Check.OnNodes onNodes && check.name().startsWith("mutual-exclusion")) {
-                simulation.watch(onNodes.make().get());
-            }
-        }
+        simulation = new Simulation(seed, BareCluster.config(setting.latency()), Scrutiny.DEFAULT.goingOn());
         simulation.observe(observer);
-        for (int i = 0; i < setting.nodes(); i++) {
-            servers.add(new NodeId(i, "n" + (i + 1)));
-        }
-        Cluster cluster = system.cluster(servers, Options.of(system.options(), setting.options()));
-        simulation.observe(cluster.observer());
-        servers.forEach(server -> simulation.add(server.name(), cluster::server));
+        servers = BareCluster.ids(setting.nodes());
+        Cluster cluster = BareCluster.start(
+                simulation,
+                setting.system(),
+                setting.nodes(),
+                setting.options(),
+                name -> name.startsWith("mutual-exclusion"));
         simulation.runUntil(START_NANOS);
         clients = clients(setting, cluster);
     }

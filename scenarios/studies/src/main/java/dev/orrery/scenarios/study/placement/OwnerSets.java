@@ -3,6 +3,7 @@ package dev.orrery.scenarios.study.placement;
 import dev.orrery.algorithms.hashing.Arc;
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Ring;
+import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.random.Mix;
 import java.util.Arrays;
 import java.util.List;
@@ -111,8 +112,7 @@ final class OwnerSets {
      * @param numbers the numbers of deaths, at most all
      */
     double[] lostAfter(int[] dying, List<Integer> numbers) {
-        int[] deaths = new int[starts.length - 1];
-        Arrays.fill(deaths, ALIVE);
+        int[] deaths = IntArrays.filled(starts.length - 1, ALIVE);
         for (int i = 0; i < dying.length; i++) {
             deaths[dying[i]] = i + 1;
         }
