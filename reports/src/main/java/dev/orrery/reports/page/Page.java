@@ -5,12 +5,12 @@ import dev.orrery.reports.trace.PackedTrace;
 import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.Subject;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
+import java.util.HexFormat;
 
 /**
  * The report of one run as an HTML page. The same run always gives the same text. A content security policy forbids the browser
@@ -69,13 +69,9 @@ public final class Page {
 
     /** Returns a content security policy that allows no external content and only this script. */
     private static String policy(String script) {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256")
-                    .digest(Markup.scriptText(script).getBytes(StandardCharsets.UTF_8));
-            return "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
-                    + Base64.getEncoder().encodeToString(hash) + "'";
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        byte[] hash =
+                HexFormat.of().parseHex(Subject.hash(Markup.scriptText(script).getBytes(StandardCharsets.UTF_8)));
+        return "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
+                + Base64.getEncoder().encodeToString(hash) + "'";
     }
 }

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
 import dev.orrery.scenarios.run.Subject;
@@ -39,7 +38,7 @@ public record AssessmentPlan(Product product, Timing timing, List<FailureMode> m
     }
 
     private static boolean specifiesCpu(ScenarioText file, Overrides overrides) {
-        return (YamlReader.parse(file.text()) instanceof Mapping keys && keys.find("cpu") != null)
+        return YamlReader.parse(file.text()).at("cpu") != null
                 || overrides.arguments().stream().anyMatch(value -> value.startsWith("cpu"));
     }
 

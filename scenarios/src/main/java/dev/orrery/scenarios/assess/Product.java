@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,25 +45,17 @@ public record Product(
         if (!(all.find(name) instanceof Mapping known)) {
             return new Product(name, List.of(), List.of(), Map.of(), Map.of(), "", List.of());
         }
-        Map<String, String> cannotSay = new LinkedHashMap<>();
-        if (known.find("cannot-say") instanceof Mapping reasons) {
-            reasons.entries().forEach(entry -> cannotSay.put(entry.key().text(), ((Scalar) entry.value()).text()));
-        }
+        Map<String, String> cannotSay = byFailureMode(known, "cannot-say", reason -> reason);
         if (hasOwnCpu) {
             cannotSay.remove(LOAD);
         }
-        Map<String, Long> minTimeouts = new LinkedHashMap<>();
-        if (known.find("min-timeout") instanceof Mapping timeouts) {
-            timeouts.entries()
-                    .forEach(entry ->
-                            minTimeouts.put(entry.key().text(), Durations.parse(((Scalar) entry.value()).text())));
-        }
+
         return new Product(
                 name,
-                Situation.texts(known.find("settings")),
-                Situation.texts(known.find("validated")),
+                known.texts("settings"),
+                known.texts("validated"),
                 cannotSay,
-                minTimeouts,
+                byFailureMode(known, "min-timeout", Durations::parse),
                 known.find("assumes") instanceof Scalar assumption ? assumption.text() : "",
                 List.of());
     }
@@ -86,5 +79,14 @@ public record Product(
     public String omissions() {
         String about = Profile.PRODUCT.descriptions().getOrDefault(name, "");
         return about.isEmpty() ? "" : about.substring(about.lastIndexOf(". ") + 2);
+    }
+
+    private static <V> Map<String, V> byFailureMode(Mapping product, String key, Function<String, V> parser) {
+        Map<String, V> values = new LinkedHashMap<>();
+        if (product.find(key) instanceof Mapping modes) {
+            modes.entries()
+                    .forEach(mode -> values.put(mode.key().text(), parser.apply(((Scalar) mode.value()).text())));
+        }
+        return values;
     }
 }

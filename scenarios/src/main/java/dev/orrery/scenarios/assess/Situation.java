@@ -5,11 +5,9 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
-import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
@@ -69,13 +67,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
                 keys.find("faults") instanceof Scalar faults ? faults.text() : "",
                 keys.find("load") instanceof Scalar factor ? Integer.parseInt(factor.text()) : 1,
                 keys.find("for") instanceof Scalar peak ? Durations.parse(peak.text()) : 0,
-                texts(keys.find("helps")));
-    }
-
-    static List<String> texts(@Nullable YamlNode list) {
-        return list instanceof Sequence items
-                ? items.items().stream().map(item -> ((Scalar) item).text()).toList()
-                : List.of();
+                keys.texts("helps"));
     }
 
     /** Returns the baseline without faults, followed by each situation for a cluster; empty if the cluster plans something after the runs end. */
@@ -215,8 +207,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
                 ? "{rate: " + more + ", for: 1h}"
                 : "{rate: " + more + ", for: " + Durations.format(peak) + "}, {rate: " + rate + ", for: 1h}";
         List<String> values = new ArrayList<>(List.of("workload.stages=[" + before + later + "]"));
-        if (((Mapping) YamlReader.parse(cluster.text())).find("workload") instanceof Mapping keys
-                && keys.find("rate") != null) {
+        if (YamlReader.parse(cluster.text()).at("workload", "rate") != null) {
             values.add("workload.rate=null");
         }
         return values;

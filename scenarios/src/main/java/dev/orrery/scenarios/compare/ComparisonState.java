@@ -6,7 +6,6 @@ import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.request.RequestLedger;
-import java.io.StringWriter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -104,16 +103,12 @@ public final class ComparisonState {
         variants.forEach(variant -> hashes.put(variant.name(), variant.subject().sha256()));
         Map<String, List<RunFigures>> runs = new LinkedHashMap<>();
         figures.forEach((place, found) -> runs.put(place.toString(), found));
-        StringWriter text = new StringWriter();
-        DOCUMENT.write(
-                new Saved(
-                        Version.current().stamp(),
-                        seeds.toString(),
-                        hashes,
-                        curves.stream().map(VariantCurves::sums).toList(),
-                        runs),
-                text);
-        return text.toString();
+        return DOCUMENT.text(new Saved(
+                Version.current().stamp(),
+                seeds.toString(),
+                hashes,
+                curves.stream().map(VariantCurves::sums).toList(),
+                runs));
     }
 
     /**

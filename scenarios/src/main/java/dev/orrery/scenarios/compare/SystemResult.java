@@ -59,7 +59,7 @@ public record SystemResult(
         List<Reach> outline = new ArrayList<>();
         long end = -1;
         for (ExecutedFault fault : faults) {
-            long until = fault.until() == ExecutedFault.NEVER ? duration : fault.until();
+            long until = Math.min(duration, fault.activeUntil());
             if (fault.at() > end) {
                 close(outline, end);
                 outline.add(new Reach(fault.at() / NANOS_PER_SECOND, 0, 0));

@@ -68,13 +68,7 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
         if (key.equals("system.nodes") || key.equals("system.nodes.count")) {
             return Integer.toString(scenario.system().nodes().size());
         }
-        YamlNode node = YamlReader.parse(ScenarioWriter.write(scenario));
-        for (String part : key.split("\\.", -1)) {
-            if (!(node instanceof YamlNode.Mapping mapping)) {
-                return "";
-            }
-            node = mapping.find(part);
-        }
+        YamlNode node = YamlReader.parse(ScenarioWriter.write(scenario)).at(key.split("\\.", -1));
         return node instanceof YamlNode.Scalar scalar ? scalar.text() : "";
     }
 

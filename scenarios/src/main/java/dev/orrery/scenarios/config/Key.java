@@ -2,7 +2,6 @@ package dev.orrery.scenarios.config;
 
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
-import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +17,7 @@ record Key(String name, Mapping definition) {
 
     /** Returns the name and its aliases. */
     List<String> names() {
-        return Stream.concat(Stream.of(name), list("also").stream()).toList();
+        return Stream.concat(Stream.of(name), definition.texts("also").stream()).toList();
     }
 
     /** Returns whether the key is a number of servers, which any product's file may have. */
@@ -42,8 +41,10 @@ record Key(String name, Mapping definition) {
         if (definition.find("means") instanceof Mapping means && means.find(word) instanceof Scalar meant) {
             return Optional.of(meant.text());
         }
-        if (!list("words").isEmpty()) {
-            return list("words").stream().filter(word::equalsIgnoreCase).findFirst();
+        if (!definition.texts("words").isEmpty()) {
+            return definition.texts("words").stream()
+                    .filter(word::equalsIgnoreCase)
+                    .findFirst();
         }
         if (field("duration").isPresent()) {
             return duration(word).filter(nanos -> Long.parseLong(nanos) >= min());
@@ -58,8 +59,8 @@ record Key(String name, Mapping definition) {
 
     /** Describes the valid values. */
     String expected() {
-        if (!list("words").isEmpty()) {
-            return "one of " + String.join(", ", list("words"));
+        if (!definition.texts("words").isEmpty()) {
+            return "one of " + String.join(", ", definition.texts("words"));
         }
         if (field("duration").isPresent()) {
             return name.equals("save") ? "pairs of seconds and changes" : "a positive duration with a unit, such as 2s";
@@ -93,11 +94,5 @@ record Key(String name, Mapping definition) {
 
     private Optional<String> field(String field) {
         return definition.find(field) instanceof Scalar value ? Optional.of(value.text()) : Optional.empty();
-    }
-
-    private List<String> list(String field) {
-        return definition.find(field) instanceof Sequence list
-                ? list.items().stream().map(item -> ((Scalar) item).text()).toList()
-                : List.of();
     }
 }

@@ -262,12 +262,8 @@ public enum Listing {
     }
 
     private static Map<String, Object> item(String name, String description, Object... more) {
-        Map<String, Object> item = new LinkedHashMap<>();
-        item.put("name", name);
-        item.put("description", description);
-        for (int i = 0; i < more.length; i += 2) {
-            item.put((String) more[i], more[i + 1]);
-        }
+        Map<String, Object> item = JsonText.object("name", name, "description", description);
+        item.putAll(JsonText.object(more));
         return item;
     }
 }

@@ -5,10 +5,6 @@ import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,7 +44,7 @@ public final class ScenarioTemplate {
         if (!Library.has(copied)) {
             throw new UsageException(UnknownWord.message("unknown bundled scenario", copied, Library.namesWithReal()));
         }
-        String body = body(copied).replaceFirst("^# yaml-language-server: .*\\R", "");
+        String body = Library.text(copied).replaceFirst("^# yaml-language-server: .*\\R", "");
         String named = NAME_LINE.matcher(body).replaceFirst(Matcher.quoteReplacement("name: " + name));
         String text = (HEAD + named + (template == null ? CAPACITY : "")).replace("NAME.yaml", name + ".yaml");
         Scenario scenario = ScenarioReader.read(name + ".yaml", text).scenario();
@@ -64,13 +60,5 @@ public final class ScenarioTemplate {
                             + (near.isEmpty() ? "" : ", such as " + near));
         }
         return text;
-    }
-
-    private static String body(String template) {
-        try (InputStream in = Library.open(template)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the bundled scenario " + template, broken);
-        }
     }
 }

@@ -75,15 +75,11 @@ public final class ScenarioText {
 
     /** Parses a bundled scenario or study, even if a file has the same name. */
     public static ScenarioReader.Reading bundled(String name) {
-        try (InputStream in = Library.open(name)) {
-            ScenarioReader.Reading reading = ScenarioReader.read(name, in);
-            if (!reading.errors().isEmpty()) {
-                throw new IllegalStateException("the bundled file " + name + " has errors: orrery validate " + name);
-            }
-            return reading;
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the bundled file " + name, broken);
+        ScenarioReader.Reading reading = ScenarioReader.read(name, Library.text(name));
+        if (!reading.errors().isEmpty()) {
+            throw new IllegalStateException("the bundled file " + name + " has errors: orrery validate " + name);
         }
+        return reading;
     }
 
     /** Returns the text as it was written. */

@@ -25,7 +25,6 @@ import dev.orrery.scenarios.sweep.Tally.Goal;
 import dev.orrery.scenarios.sweep.Tally.Sums;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
-import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,9 +54,7 @@ public final class PartFile {
 
     /** Writes a part. */
     public static String text(Part part) {
-        StringWriter text = new StringWriter();
-        DOCUMENT.write(part, text);
-        return text.toString();
+        return DOCUMENT.text(part);
     }
 
     /**

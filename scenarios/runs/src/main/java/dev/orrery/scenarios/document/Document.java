@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.document;
 
+import java.io.StringWriter;
 import java.io.Writer;
 import java.util.Map;
 import java.util.function.Function;
@@ -39,6 +40,13 @@ public record Document<V>(String format, int version, Function<Keys<V>, V> keys)
             json.writeEndObject();
             json.writeRaw('\n');
         }
+    }
+
+    /** Returns the text that {@link #write} writes. */
+    public String text(V value) {
+        StringWriter text = new StringWriter();
+        write(value, text);
+        return text.toString();
     }
 
     /**

@@ -1,9 +1,11 @@
 package dev.orrery.scenarios.document;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -16,56 +18,53 @@ import tools.jackson.core.json.JsonFactory;
  * since its data binding takes longer to load than a report takes to write.
  */
 public final class JsonReader {
-    private final JsonParser parser;
-
-    private JsonReader(JsonParser parser) {
-        this.parser = parser;
-    }
+    private JsonReader() {}
 
     /** Parses a text; a {@link JacksonException} names the position of a syntax error. */
     public static @Nullable Object read(String text) {
         try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
-            JsonReader reader = new JsonReader(parser);
-            parser.nextToken();
-            Object value = reader.value();
+            Object value = parser.nextToken() == null ? null : value(parser, JsonReader::scalar);
             parser.nextToken();
             return value;
         }
     }
 
-    private @Nullable Object value() {
-        JsonToken token = parser.currentToken();
-        if (token == null) {
-            return null;
-        }
-        return switch (token) {
-            case START_OBJECT -> object();
-            case START_ARRAY -> array();
-            case VALUE_STRING -> parser.getString();
-            case VALUE_NUMBER_INT -> parser.getLongValue();
-            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+    /** Reads the value at the current token. The function reads a string or a number. */
+    public static @Nullable Object value(JsonParser parser, Function<JsonParser, Object> scalar) {
+        return switch (parser.currentToken()) {
+            case START_OBJECT -> object(parser, scalar);
+            case START_ARRAY -> array(parser, scalar);
             case VALUE_TRUE -> true;
             case VALUE_FALSE -> false;
-            default -> null;
+            case VALUE_NULL -> null;
+            default -> scalar.apply(parser);
         };
     }
 
-    private Map<String, @Nullable Object> object() {
-        Map<String, @Nullable Object> object = new LinkedHashMap<>();
-        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-            String name = parser.currentName();
-            parser.nextToken();
-            object.put(name, value());
-        }
-        return object;
+    private static Object scalar(JsonParser parser) {
+        return switch (parser.currentToken()) {
+            case VALUE_NUMBER_INT -> parser.getLongValue();
+            case VALUE_NUMBER_FLOAT -> parser.getDoubleValue();
+            default -> parser.getString();
+        };
     }
 
-    private List<@Nullable Object> array() {
+    private static Map<String, @Nullable Object> object(JsonParser parser, Function<JsonParser, Object> scalar) {
+        Map<String, @Nullable Object> object = new LinkedHashMap<>();
+        while (parser.nextToken() != JsonToken.END_OBJECT) {
+            String name = parser.currentName();
+            parser.nextToken();
+            object.put(name, value(parser, scalar));
+        }
+        return Collections.unmodifiableMap(object);
+    }
+
+    private static List<@Nullable Object> array(JsonParser parser, Function<JsonParser, Object> scalar) {
         List<@Nullable Object> array = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-            array.add(value());
+            array.add(value(parser, scalar));
         }
-        return array;
+        return Collections.unmodifiableList(array);
     }
 
     /** Returns the objects in an array that was read; empty for any other value. */

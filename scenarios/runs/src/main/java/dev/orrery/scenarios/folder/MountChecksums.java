@@ -3,6 +3,7 @@ package dev.orrery.scenarios.folder;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,11 +58,8 @@ public final class MountChecksums {
         if (withNewFiles) {
             current.keySet().forEach(path -> changes.add(path + " (new)"));
         }
-        int listed = Math.min(MAX_LISTED, changes.size());
         return changes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "mounted files have changed since the run: " + String.join(", ", changes.subList(0, listed))
-                                + (listed < changes.size() ? " and " + (changes.size() - listed) + " more" : ""));
+                : Optional.of("mounted files have changed since the run: " + Counted.first(MAX_LISTED, changes));
     }
 }

@@ -4,13 +4,11 @@ import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.system.Binary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -70,13 +68,9 @@ public final class ProgramHash {
 
     private static Optional<String> of(String program) {
         try {
-            byte[] bytes = Files.readAllBytes(Path.of(program));
-            return Optional.of(HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(bytes)));
+            return Optional.of(Subject.hash(Files.readAllBytes(Path.of(program))));
         } catch (IOException missing) {
             return Optional.empty();
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every Java has SHA-256", impossible);
         }
     }
 }

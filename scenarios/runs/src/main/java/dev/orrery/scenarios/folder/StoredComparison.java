@@ -13,7 +13,6 @@ import dev.orrery.sim.history.file.EdnWriter;
 import dev.orrery.sim.history.file.JepsenEvent;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;
-import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,9 +123,7 @@ public record StoredComparison(@Nullable Different difference, List<String> comp
     }
 
     private static List<String> lines(RunResult result) {
-        StringWriter text = new StringWriter();
-        ResultJson.DOCUMENT.write(new ResultDocument(result, ""), text);
-        return text.toString().lines().toList();
+        return ResultJson.DOCUMENT.text(new ResultDocument(result, "")).lines().toList();
     }
 
     private static String text(History history) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.history;
 
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Lists the keys of a history, and selects the operations on one of them. Each key is an independent object. */
 public final class HistoryKeys {
@@ -37,7 +37,8 @@ public final class HistoryKeys {
      */
     public static History select(History history, String name) {
         List<Object> keys = of(history);
-        List<Object> named = keys.stream().filter(key -> name(key).equals(name)).toList();
+        List<Object> named =
+                keys.stream().filter(key -> Keyword.nameOf(key).equals(name)).toList();
         if (keys.isEmpty()) {
             throw new IllegalArgumentException("this history has no keys: all operations are on one object");
         }
@@ -45,11 +46,9 @@ public final class HistoryKeys {
             throw new IllegalArgumentException(
                     named.isEmpty()
                             ? "this history has no key " + name + "; its keys are "
-                                    + keys.stream()
-                                            .limit(MAX_NAMED)
-                                            .map(HistoryKeys::name)
-                                            .collect(Collectors.joining(", "))
-                                    + (keys.size() > MAX_NAMED ? " and " + (keys.size() - MAX_NAMED) + " more" : "")
+                                    + Counted.first(
+                                            MAX_NAMED,
+                                            keys.stream().map(Keyword::nameOf).toList())
                             : "several keys match " + name + ", perhaps a number and a string");
         }
         return select(history, named.get(0));
@@ -97,9 +96,5 @@ public final class HistoryKeys {
             case FAIL -> selected.fail(index, error, operation.completedAt());
             case INFO, OPEN -> selected.info(index, error, operation.completedAt());
         }
-    }
-
-    private static String name(Object key) {
-        return key instanceof Keyword keyword ? keyword.name() : String.valueOf(key);
     }
 }

@@ -15,6 +15,22 @@ public sealed interface YamlNode {
     /** Returns the number of code points that the node covers in its first line, at least 1. */
     int length();
 
+    /** Returns the node under a path of keys; null if there is none. */
+    default @Nullable YamlNode at(String... path) {
+        YamlNode node = this;
+        for (String key : path) {
+            node = node instanceof Mapping mapping ? mapping.find(key) : null;
+        }
+        return node;
+    }
+
+    /** Returns the strings in the list under a path of keys; empty if there is no list. */
+    default List<String> texts(String... path) {
+        return at(path) instanceof Sequence list
+                ? list.items().stream().map(item -> ((Scalar) item).text()).toList()
+                : List.of();
+    }
+
     /**
      * A text. Numbers, {@code true}, {@code no} and {@code null} are texts, too: their meaning depends on the key.
      *

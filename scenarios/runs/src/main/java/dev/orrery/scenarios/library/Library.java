@@ -1,11 +1,10 @@
 package dev.orrery.scenarios.library;
 
-import java.io.IOException;
+import dev.orrery.reports.text.TextFile;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * Finds bundled scenarios by their names, such as {@code raft-steady} or {@code bugs/raft-vote-not-synced}, and
@@ -90,14 +89,10 @@ public final class Library {
     }
 
     private static List<String> lines() {
-        try (InputStream index = resource(INDEX)) {
-            return new String(index.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank())
-                    .toList();
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the index of the bundled scenarios", broken);
-        }
+        return TextFile.resource(Library.class, INDEX)
+                .lines()
+                .filter(line -> !line.isBlank())
+                .toList();
     }
 
     /** Returns whether a bundled scenario or study has this name. */
@@ -115,17 +110,18 @@ public final class Library {
      * @throws IllegalArgumentException if none has this name
      */
     public static InputStream open(String name) {
+        return Objects.requireNonNull(Library.class.getResourceAsStream(file(name)), name);
+    }
+
+    private static String file(String name) {
         if (!has(name)) {
             throw new IllegalArgumentException("no bundled scenario or study has the name '" + name + "'");
         }
-        return resource((isStudy(name) ? STUDIES : "") + name + ENDING);
+        return (isStudy(name) ? STUDIES : "") + name + ENDING;
     }
 
-    private static InputStream resource(String name) {
-        InputStream found = Library.class.getResourceAsStream(name);
-        if (found == null) {
-            throw new IllegalStateException(name + " is missing from the class path: the build is incomplete");
-        }
-        return found;
+    /** Returns the text of a bundled scenario or study. */
+    public static String text(String name) {
+        return TextFile.resource(Library.class, file(name));
     }
 }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.Progress;
@@ -36,6 +37,11 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Progress pr
         return Stream.of(Verdict.FAIL, Verdict.INCONCLUSIVE)
                 .flatMap(verdict -> checks.stream().filter(check -> check.verdict() == verdict))
                 .findFirst();
+    }
+
+    /** Returns that check only if it says that the programs do not work. */
+    Optional<CheckVerdict> programFailure() {
+        return objection().filter(check -> check.name().equals(StandingCheck.PROGRAMS_RUN.text()));
     }
 
     /** Returns how often the same node exits with the same status in the control run, from a time in nanoseconds on. */

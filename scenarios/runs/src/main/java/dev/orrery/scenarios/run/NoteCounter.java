@@ -5,7 +5,7 @@ import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.node.NodeId;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,26 +23,9 @@ public final class NoteCounter implements Observer {
 
     private final List<String> goals;
     private final List<Source> sources;
-    private final Map<String, Times> times = new LinkedHashMap<>();
 
-    /** The virtual times at which an event was reported, in order. */
-    private static final class Times {
-        private long[] nanos = new long[4];
-        private int count;
-
-        void add(long at) {
-            if (count == nanos.length) {
-                nanos = Arrays.copyOf(nanos, 2 * count);
-            }
-            nanos[count++] = at;
-        }
-
-        long between(long from, long until) {
-            return Arrays.stream(nanos, 0, count)
-                    .filter(at -> at >= from && at <= until)
-                    .count();
-        }
-    }
+    /** The virtual times at which each event was reported. */
+    private final Map<String, List<Long>> times = new LinkedHashMap<>();
 
     /** Creates a counter for all metrics. */
     public NoteCounter() {
@@ -66,7 +49,7 @@ public final class NoteCounter implements Observer {
     @Override
     public void note(NodeId node, String event, String field, long value, long at) {
         if (sources.contains(Source.EVENTS) || goals.contains(event)) {
-            times.computeIfAbsent(event, first -> new Times()).add(at);
+            times.computeIfAbsent(event, first -> new ArrayList<>()).add(at);
         }
         if (event.equals("member-added") || event.equals("member-removed")) {
             lag.membership(value, event.equals("member-added"), at);
@@ -101,7 +84,9 @@ public final class NoteCounter implements Observer {
 
     /** Returns how often an event occurred between two virtual times in nanoseconds, both included. */
     long count(String event, long from, long until) {
-        return times.getOrDefault(event, new Times()).between(from, until);
+        return times.getOrDefault(event, List.of()).stream()
+                .filter(at -> at >= from && at <= until)
+                .count();
     }
 
     List<Goal> goals() {

@@ -20,8 +20,7 @@ record ProgramFailures(SystemSpec system, Simulation simulation, CrashRule rule)
         CrashRule.Breach breach = rule.loop().or(rule::breach).orElse(null);
         boolean hasCommandCrashed = rule.crashes().stream().anyMatch(this::isOfCommand);
         if (hasCommandCrashed && control.isDifferent()) {
-            Optional<CheckVerdict> without =
-                    control.objection().filter(check -> check.name().equals(CHECK));
+            Optional<CheckVerdict> without = control.programFailure();
             if (without.isPresent()) {
                 return Optional.of(Verdicts.unknown(
                         CHECK, ControlRun.WITHOUT_FAULTS + without.get().message()));

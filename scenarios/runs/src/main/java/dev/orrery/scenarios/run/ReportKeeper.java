@@ -6,6 +6,7 @@ import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.NodeReports.StateChange;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
+import dev.orrery.sim.metrics.Gauge;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -94,7 +95,7 @@ final class ReportKeeper implements Observer {
         long thinned = series.values().stream().filter(StateSeries::isThinned).count();
         if (thinned > 0) {
             notices.add(thinned + (thinned == 1 ? " state series was" : " state series were")
-                    + " downsampled to at most " + StateSeries.CAPACITY + " points");
+                    + " downsampled to at most " + Gauge.CAPACITY + " points");
         }
         // Separate groups each elect their own leader.
         if (isOneGroup) {

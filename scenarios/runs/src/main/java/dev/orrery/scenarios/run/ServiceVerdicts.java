@@ -103,8 +103,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 .toList();
         if (!excused.isEmpty()) {
             // The crash may only have coincided with a fault.
-            Optional<CheckVerdict> without =
-                    control.objection().filter(check -> check.name().equals(PROGRAMS));
+            Optional<CheckVerdict> without = control.programFailure();
             if (without.isPresent()) {
                 return failedWithoutFaults(
                         PROGRAMS, without.get().message(), excused.get(0).at(), verdicts);

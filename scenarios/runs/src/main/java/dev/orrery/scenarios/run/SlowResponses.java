@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Outages.Outage;
@@ -103,16 +104,6 @@ final class SlowResponses {
     }
 
     private static int countBefore(long[] sorted, long time) {
-        int low = 0;
-        int high = sorted.length;
-        while (low < high) {
-            int middle = (low + high) >>> 1;
-            if (sorted[middle] < time) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Bisection.first(sorted.length, index -> sorted[index] >= time);
     }
 }

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.result.NodeReports.StateChange;
-import java.util.Arrays;
+import dev.orrery.sim.metrics.Gauge;
 import java.util.List;
 
 /**
@@ -9,18 +9,12 @@ import java.util.List;
  * only half as many are recorded. The latest one is always kept.
  */
 final class StateSeries {
-    /** The maximum number of changes that are kept. */
-    static final int CAPACITY = 1024;
 
     private final String node;
     private final String name;
-    private long[] times = new long[16];
-    private long[] values = new long[16];
-    private int kept;
-    private int stride = 1;
-    private int skipped;
+    private final Gauge kept = new Gauge();
+    private long count;
     private long latestAt;
-    private long latest;
 
     StateSeries(String node, String name) {
         this.node = node;
@@ -28,40 +22,22 @@ final class StateSeries {
     }
 
     void add(long value, long at) {
-        latest = value;
+        kept.set(value, at);
         latestAt = at;
-        if (++skipped >= stride) {
-            skipped = 0;
-            keep();
-        }
-    }
-
-    private void keep() {
-        if (kept == CAPACITY) {
-            for (int i = 0; i < CAPACITY / 2; i++) {
-                times[i] = times[2 * i];
-                values[i] = values[2 * i];
-            }
-            kept = CAPACITY / 2;
-            stride *= 2;
-        } else if (kept == times.length) {
-            times = Arrays.copyOf(times, 2 * kept);
-            values = Arrays.copyOf(values, 2 * kept);
-        }
-        times[kept] = latestAt;
-        values[kept++] = latest;
+        count++;
     }
 
     boolean isThinned() {
-        return stride > 1;
+        return count > kept.points();
     }
 
     void appendTo(List<StateChange> changes) {
-        for (int i = 0; i < kept; i++) {
-            changes.add(new StateChange(times[i], node, name, values[i]));
+        for (int i = 0; i < kept.points(); i++) {
+            changes.add(new StateChange(kept.timeOf(i), node, name, kept.valueOf(i)));
         }
-        if (skipped > 0) {
-            changes.add(new StateChange(latestAt, node, name, latest));
+        StateChange latest = new StateChange(latestAt, node, name, kept.value());
+        if (!latest.equals(changes.get(changes.size() - 1))) {
+            changes.add(latest);
         }
     }
 }

@@ -27,7 +27,7 @@ public record Subject(Scenario scenario, String text, String sha256) {
 
     /** Creates a subject with the hash of its text. */
     public static Subject of(Scenario scenario, String text) {
-        return new Subject(scenario, text, sha256(text));
+        return new Subject(scenario, text, hash(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     /**
@@ -67,9 +67,10 @@ public record Subject(Scenario scenario, String text, String sha256) {
         return schedule.equals(scenario.schedule()) ? this : with(scenario.withSchedule(schedule));
     }
 
-    private static String sha256(String text) {
+    /** Returns the SHA-256 hash of some bytes in hexadecimal. */
+    public static String hash(byte[] bytes) {
         try {
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(bytes);
             return HexFormat.of().formatHex(hash);
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every Java has SHA-256", impossible);

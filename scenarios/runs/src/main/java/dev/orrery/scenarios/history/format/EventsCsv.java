@@ -66,10 +66,7 @@ final class EventsCsv {
         List<RecordedEvent> events = new ArrayList<>();
         for (int file = 0; file < source.files().size(); file++) {
             csv.at = source.files().get(file).begin();
-            int end = file + 1 < source.files().size()
-                    ? source.files().get(file + 1).begin()
-                    : source.text().length();
-            csv.readTable(end, events);
+            csv.readTable(source.end(file), events);
         }
         return HistoryAssembler.assemble(source, events);
     }

@@ -1,14 +1,12 @@
 package dev.orrery.scenarios.history.format;
 
+import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -161,16 +159,11 @@ final class JsonEvents {
     }
 
     private @Nullable Object value() {
-        return switch (parser.currentToken()) {
-            case START_ARRAY -> array();
-            case START_OBJECT -> object();
-            case VALUE_TRUE -> true;
-            case VALUE_FALSE -> false;
+        return JsonReader.value(parser, scalar -> switch (scalar.currentToken()) {
             case VALUE_NUMBER_INT -> integer();
-            case VALUE_NUMBER_FLOAT -> number(parser.getDecimalValue());
-            case VALUE_NULL -> null;
+            case VALUE_NUMBER_FLOAT -> number(scalar.getDecimalValue());
             default -> string();
-        };
+        });
     }
 
     private String string() {
@@ -194,24 +187,6 @@ final class JsonEvents {
         return parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
                 ? parser.getBigIntegerValue()
                 : (Object) parser.getLongValue();
-    }
-
-    private List<@Nullable Object> array() {
-        List<@Nullable Object> array = new ArrayList<>();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
-            array.add(value());
-        }
-        return Collections.unmodifiableList(array);
-    }
-
-    private Map<String, @Nullable Object> object() {
-        Map<String, @Nullable Object> object = new LinkedHashMap<>();
-        while (parser.nextToken() != JsonToken.END_OBJECT) {
-            String name = parser.currentName();
-            parser.nextToken();
-            object.put(name, value());
-        }
-        return Collections.unmodifiableMap(object);
     }
 
     private int place() {

@@ -32,10 +32,9 @@ public record Tagged<T>(String expected, String tag, Map<String, Shape<T>> shape
             scope.wrongKind(node, expected);
             return null;
         }
-        for (YamlNode.Entry entry : mapping.entries()) {
-            if (entry.key().text().equals(tag)) {
-                return shaped(mapping, entry.value(), scope);
-            }
+        YamlNode kind = mapping.find(tag);
+        if (kind != null) {
+            return shaped(mapping, kind, scope);
         }
         scope.problem(ProblemCode.MISSING_KEY, node, "the key '" + tag + "' is missing: expected " + expected);
         return null;

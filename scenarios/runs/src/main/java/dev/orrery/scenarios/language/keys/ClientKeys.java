@@ -115,13 +115,7 @@ final class ClientKeys {
 
     /** Returns the place of the zones in the workload. */
     private static YamlNode place(YamlNode workload) {
-        if (workload instanceof YamlNode.Mapping mapping) {
-            for (YamlNode.Entry entry : mapping.entries()) {
-                if (List.of(ZONE.name(), ZONES.name()).contains(entry.key().text())) {
-                    return entry.value();
-                }
-            }
-        }
-        return workload;
+        YamlNode zone = workload.at(ZONE.name());
+        return zone != null ? zone : Objects.requireNonNullElse(workload.at(ZONES.name()), workload);
     }
 }

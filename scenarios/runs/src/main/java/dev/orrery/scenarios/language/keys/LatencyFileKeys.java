@@ -186,13 +186,9 @@ final class LatencyFileKeys {
                 .filter(near -> !zone.isEmpty())
                 .map(near -> "did you mean " + Problem.quoted(near) + "?")
                 .orElse("the file has "
-                        + zones.stream()
-                                .limit(MAX_LISTED_ZONES)
-                                .map(Problem::quoted)
-                                .collect(Collectors.joining(", "))
-                        + (zones.size() > MAX_LISTED_ZONES
-                                ? " and " + (zones.size() - MAX_LISTED_ZONES) + " more"
-                                : ""));
+                        + Counted.first(
+                                MAX_LISTED_ZONES,
+                                zones.stream().map(Problem::quoted).toList()));
     }
 
     private static Loaded<Distribution> loadHistogram(InputFiles files, Values values)

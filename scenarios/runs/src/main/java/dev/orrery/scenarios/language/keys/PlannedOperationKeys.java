@@ -11,7 +11,6 @@ import dev.orrery.scenarios.language.form.Vocabulary;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.SystemProvider;
-import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.PlannedOperation;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Arrays;
@@ -112,7 +111,7 @@ public final class PlannedOperationKeys {
                 .key(VALUE)
                 .key(AT)
                 .rule(PlannedOperationKeys::checkFunction)
-                .rule(PlannedOperationKeys::checkTime)
+                .rule((values, scope) -> Limits.beforeTheEnd(values, scope, AT))
                 .make(values -> new PlannedOperation(
                         values.get(CLIENT),
                         new Invocation(values.get(F), values.find(KEY), argument(values.get(F), values.find(VALUE))),
@@ -216,16 +215,5 @@ public final class PlannedOperationKeys {
         return f.equals("cas") && plain instanceof List<?> change
                 ? new CompareAndSet(change.get(0), change.get(1))
                 : plain;
-    }
-
-    private static void checkTime(Values values, Scope scope) {
-        Long at = values.find(AT);
-        long end = scope.known(Facts.END).orElse(Long.MAX_VALUE);
-        if (at != null && at >= end) {
-            scope.problem(
-                    ProblemCode.TOO_LATE,
-                    values.at(AT),
-                    "the run ends at " + Durations.format(end) + ", before this operation starts");
-        }
     }
 }

@@ -74,7 +74,7 @@ final class ProfileMerge {
         }
         Mapping system = scenario.find(SYSTEM) instanceof Mapping own ? own : null;
         Mapping part = (Mapping) at(named, found);
-        List<String> places = texts(part, "workload", ZONES);
+        List<String> places = part.texts("workload", ZONES);
         if (!places.isEmpty() && system != null) {
 
             List<String> own = zones(system.find(nodesKey(system)));
@@ -105,7 +105,7 @@ final class ProfileMerge {
     private static List<String> zones(@Nullable YamlNode nodes) {
         Set<String> zones = new LinkedHashSet<>();
         if (nodes instanceof Mapping counted) {
-            zones.addAll(texts(counted, ZONES));
+            zones.addAll(counted.texts(ZONES));
         } else if (nodes instanceof Sequence list) {
             for (YamlNode node : list.items()) {
                 if (node instanceof Mapping server && server.find(ZONE) instanceof Scalar zone) {
@@ -114,16 +114,6 @@ final class ProfileMerge {
             }
         }
         return List.copyOf(zones);
-    }
-
-    private static List<String> texts(Mapping mapping, String... path) {
-        YamlNode node = mapping;
-        for (String key : path) {
-            node = node instanceof Mapping inner ? inner.find(key) : null;
-        }
-        return node instanceof Sequence list
-                ? list.items().stream().map(item -> ((Scalar) item).text()).toList()
-                : List.of();
     }
 
     /** Returns a part with other names of its zones, which stand only in lists; null for the distance of a zone without a name. */
@@ -214,7 +204,7 @@ final class ProfileMerge {
         if (!(nodes instanceof Sequence list) || !zones(nodes).isEmpty()) {
             return nodes;
         }
-        List<String> zones = texts(profile, ZONES);
+        List<String> zones = profile.texts(ZONES);
         List<YamlNode> servers = new ArrayList<>();
         for (YamlNode node : list.items()) {
             YamlNode zone = text(zones.get(servers.size() % zones.size()), profile);

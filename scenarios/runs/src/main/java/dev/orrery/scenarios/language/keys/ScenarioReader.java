@@ -83,13 +83,7 @@ public final class ScenarioReader {
 
     /** Reads a file, as {@link #read(String, InputStream)} does, and sets some of its values. */
     public static Reading read(String name, InputStream stream, Overrides overrides) throws IOException {
-        return read(name, stream, overrides, Catalog.onClassPath());
-    }
-
-    /** Reads a file, as {@link #read(String, InputStream, Overrides)} does, which may name what is in a catalog. */
-    public static Reading read(String name, InputStream stream, Overrides overrides, Catalog catalog)
-            throws IOException {
-        return readWith(name, stream, overrides, catalog, null);
+        return readWith(name, stream, overrides, Catalog.onClassPath(), null);
     }
 
     /**
@@ -174,7 +168,7 @@ public final class ScenarioReader {
         return read(name, text, Overrides.NONE, Catalog.onClassPath());
     }
 
-    /** Reads a text, as {@link #read(String, InputStream, Overrides, Catalog)} does a file. */
+    /** Reads a text, as {@link #read(String, InputStream, Overrides)} does a file. The text may name what is in a catalog. */
     public static Reading read(String name, String text, Overrides overrides, Catalog catalog) {
         return readText(name, text, overrides, catalog, null);
     }
