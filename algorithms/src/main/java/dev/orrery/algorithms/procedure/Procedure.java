@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.procedure;
 
+import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.sim.history.KeyRange;
 import dev.orrery.sim.system.Interaction;
 import dev.orrery.sim.system.Invocation;
@@ -82,12 +83,7 @@ public interface Procedure {
 
     /** Returns the value of a key after a step has written it. */
     static @Nullable Object written(List<?> step, @Nullable Object before) {
-        if (!"append".equals(step.get(0))) {
-            return step.get(2);
-        }
-        List<@Nullable Object> longer = new ArrayList<>(before instanceof List<?> list ? list : List.of());
-        longer.add(step.get(2));
-        return Collections.unmodifiableList(longer);
+        return "append".equals(step.get(0)) ? KeyValueStore.appended(before, step.get(2)) : step.get(2);
     }
 
     /** Returns whether a step reads. */

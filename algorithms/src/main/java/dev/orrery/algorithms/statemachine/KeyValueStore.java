@@ -100,7 +100,8 @@ public final class KeyValueStore implements StateMachine {
         return Collections.unmodifiableList(results);
     }
 
-    private static List<@Nullable Object> appended(@Nullable Object list, @Nullable Object element) {
+    /** Returns a list with one more element. Any other value counts as an empty list. */
+    public static List<@Nullable Object> appended(@Nullable Object list, @Nullable Object element) {
         List<@Nullable Object> longer = new ArrayList<>(list instanceof List<?> elements ? elements : List.of());
         longer.add(element);
         return Collections.unmodifiableList(longer);

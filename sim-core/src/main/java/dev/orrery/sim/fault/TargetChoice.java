@@ -2,7 +2,6 @@ package dev.orrery.sim.fault;
 
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.random.Mix;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,12 +48,9 @@ final class TargetChoice {
     /** Returns the nodes in the order of their draws. */
     static List<NodeId> shuffled(List<NodeId> nodes, long key) {
         List<NodeId> shuffled = new ArrayList<>(nodes);
-        shuffled.sort((one, other) -> Long.compareUnsigned(draw(key, one), draw(key, other)));
+        shuffled.sort(
+                (one, other) -> Long.compareUnsigned(CompositeFault.key(key, one), CompositeFault.key(key, other)));
         return shuffled;
-    }
-
-    private static long draw(long key, NodeId node) {
-        return Mix.combine(key, Mix.hash(node.name()));
     }
 
     private List<NodeId> selected(Target target, @Nullable NodeId reporter) {

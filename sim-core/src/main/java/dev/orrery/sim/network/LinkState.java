@@ -14,6 +14,7 @@ import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +37,8 @@ final class LinkState {
      */
     LinkState(NetworkConfig config, List<Imposed> imposed) {
         this.imposed = imposed;
-        cut = strongestCut();
-        narrow = narrowest();
+        cut = strongest(Cut.class, Comparator.comparing(Cut::block));
+        narrow = strongest(Narrow.class, Comparator.comparingLong(Narrow::rate));
         for (Imposed each : imposed) {
             if (each.condition instanceof Late late) {
                 delays.add(Delay.of(late));
@@ -48,28 +49,6 @@ final class LinkState {
                 chances(MessageDraw.DUPLICATE, Doubling.class, new Doubling(config.duplicate(), Probability.NEVER));
         reorderings = chances(MessageDraw.REORDER, Reordering.class, null);
         corruptions = chances(MessageDraw.CORRUPTION, Corrupting.class, null);
-    }
-
-    private @Nullable Imposed strongestCut() {
-        Imposed strongest = null;
-        for (Imposed each : imposed) {
-            if (each.condition instanceof Cut here
-                    && (strongest == null || here.block().compareTo(((Cut) strongest.condition).block()) < 0)) {
-                strongest = each;
-            }
-        }
-        return strongest;
-    }
-
-    private @Nullable Imposed narrowest() {
-        Imposed narrowest = null;
-        for (Imposed each : imposed) {
-            if (each.condition instanceof Narrow here
-                    && (narrowest == null || here.rate() < ((Narrow) narrowest.condition).rate())) {
-                narrowest = each;
-            }
-        }
-        return narrowest;
     }
 
     private Chances chances(MessageDraw choice, Class<? extends Chancy> kind, @Nullable Chancy always) {
@@ -155,5 +134,18 @@ final class LinkState {
                     Distribution.uniform(0, late.jitter()),
                     Mix.hash(late.by().toString()));
         }
+    }
+
+    /** Returns the condition of a kind that comes first in an order; null if there is none. */
+    private <C> @Nullable Imposed strongest(Class<C> kind, Comparator<C> order) {
+        Imposed strongest = null;
+        for (Imposed each : imposed) {
+            if (kind.isInstance(each.condition)
+                    && (strongest == null
+                            || order.compare(kind.cast(each.condition), kind.cast(strongest.condition)) < 0)) {
+                strongest = each;
+            }
+        }
+        return strongest;
     }
 }

@@ -19,7 +19,6 @@ import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.WorkloadConfig;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -27,7 +26,6 @@ import java.util.Map;
 final class LockBenchmarks {
     private static final int CLIENTS = 8;
     private static final long MS = 1_000_000;
-    private static final long STEP = 100 * MS;
     private static final long TIMEOUT = 10_000 * MS;
 
     /** The number of events after which a new run begins, as in a sweep. */
@@ -53,20 +51,10 @@ final class LockBenchmarks {
 
     /** Returns work that consists of one run after the other. */
     private static Work runs(SystemProvider lock, int nodes) {
-        List<Simulation> current = new ArrayList<>(List.of(begin(lock, nodes, 1)));
-        return events -> {
-            long done = 0;
-            while (done < events) {
-                Simulation simulation = current.get(0);
-                long before = simulation.digest().events();
-                simulation.runUntil(simulation.now() + STEP);
-                done += simulation.digest().events() - before;
-                if (simulation.digest().events() > EVENTS_PER_RUN) {
-                    current.set(0, begin(lock, nodes, simulation.seed().value() + 1));
-                }
-            }
-            return done;
-        };
+        return RaftBenchmarks.runs(
+                seed -> new RaftBenchmarks.Run(begin(lock, nodes, seed), null, null),
+                EVENTS_PER_RUN,
+                simulation -> simulation.digest().events());
     }
 
     private static Simulation begin(SystemProvider lock, int nodes, long seed) {

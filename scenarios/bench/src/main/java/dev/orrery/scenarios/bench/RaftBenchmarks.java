@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -84,16 +85,22 @@ final class RaftBenchmarks {
 
     /** Returns work that consists of one run after the other, measured in events. */
     private static Work runs(Extra extra) {
-        return runs(extra, simulation -> simulation.digest().events());
+        return runs(
+                seed -> Run.begin(seed, extra),
+                EVENTS_PER_RUN,
+                simulation -> simulation.digest().events());
     }
 
     /** Returns work that consists of one run after the other, measured in operations of the clients. */
     private static Work operations() {
-        return runs(Extra.NONE, simulation -> simulation.history().size());
+        return runs(
+                seed -> Run.begin(seed, Extra.NONE),
+                EVENTS_PER_RUN,
+                simulation -> simulation.history().size());
     }
 
-    private static Work runs(Extra extra, ToLongFunction<Simulation> count) {
-        List<Run> current = new ArrayList<>(List.of(Run.begin(1, extra)));
+    static Work runs(LongFunction<Run> bySeed, long eventsPerRun, ToLongFunction<Simulation> count) {
+        List<Run> current = new ArrayList<>(List.of(bySeed.apply(1)));
         return amount -> {
             long done = 0;
             while (done < amount) {
@@ -102,9 +109,9 @@ final class RaftBenchmarks {
                 long before = count.applyAsLong(simulation);
                 simulation.runUntil(simulation.now() + SECOND / 10);
                 done += count.applyAsLong(simulation) - before;
-                if (simulation.digest().events() > EVENTS_PER_RUN) {
+                if (simulation.digest().events() > eventsPerRun) {
                     run.end();
-                    current.set(0, Run.begin(simulation.seed().value() + 1, extra));
+                    current.set(0, bySeed.apply(simulation.seed().value() + 1));
                 }
             }
             return done;
@@ -117,7 +124,7 @@ final class RaftBenchmarks {
      * @param trace the file of its trace; null if none is written
      * @param writing the threads that write the trace; null if none is written
      */
-    private record Run(
+    record Run(
             Simulation simulation,
             @Nullable OutputStream trace,
             @Nullable TraceThreads writing) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The legal prefixes of an order that no operation can extend, and the reason why each candidate is refused. A prefix whose
  * operations are a subset of another one's is left out.
  */
-final class DeadEnds<S> {
+public final class DeadEnds<S> {
     private static final int MAX_STEPS = 20_000;
     private static final int MAX_ATTEMPTS = 8;
 
@@ -124,7 +124,7 @@ final class DeadEnds<S> {
             return "should have returned " + expected + ", not " + given;
         }
         for (Object other : likelyAnswers(state, operation)) {
-            if (operation.outcome() == Outcome.OK && isLegal(state, operation.withOutput(other))) {
+            if (operation.outcome() == Outcome.OK && isLegal(model, state, operation.withOutput(other))) {
                 return Boolean.FALSE.equals(other) && operation.output() == null
                         ? "would have been rejected"
                         : "should have returned " + OperationText.value(other) + ", not " + given;
@@ -167,7 +167,7 @@ final class DeadEnds<S> {
     }
 
     /** Whether the model allows an operation. A model may reject an answer of the wrong type with an exception. */
-    private boolean isLegal(S state, Operation operation) {
+    public static <S> boolean isLegal(Model<S> model, S state, Operation operation) {
         try {
             return model.step(state, operation) != null;
         } catch (IllegalArgumentException wrongType) {

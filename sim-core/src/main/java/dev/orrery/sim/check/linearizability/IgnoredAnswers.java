@@ -2,6 +2,7 @@ package dev.orrery.sim.check.linearizability;
 
 import dev.orrery.sim.check.certificate.Linearization;
 import dev.orrery.sim.check.certificate.Linearization.LegalOrder;
+import dev.orrery.sim.check.explain.DeadEnds;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
@@ -36,7 +37,7 @@ final class IgnoredAnswers {
                 Object other = interval.isAnswered() ? otherNumber(operation.output()) : null;
                 if (other != null
                         && undecided.remove(operation.f())
-                        && isLegal(model, state, operation.withOutput(other))) {
+                        && DeadEnds.isLegal(model, state, operation.withOutput(other))) {
                     ignored.add(operation.f());
                 }
                 S next = model.step(state, operation);
@@ -50,14 +51,5 @@ final class IgnoredAnswers {
         return answer instanceof Long number
                 ? (Object) (number + 1)
                 : answer instanceof Integer number ? (Object) (number + 1) : null;
-    }
-
-    /** Whether the model allows an operation. A model may reject an answer with an exception. */
-    private static <S> boolean isLegal(Model<S> model, S state, Operation operation) {
-        try {
-            return model.step(state, operation) != null;
-        } catch (IllegalArgumentException rejected) {
-            return false;
-        }
     }
 }

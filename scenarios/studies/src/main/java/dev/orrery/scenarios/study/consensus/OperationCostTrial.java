@@ -36,11 +36,7 @@ final class OperationCostTrial {
     private static final Distribution NO_TIME = Distribution.constant(0);
     static final Map<String, String> RARE_HEARTBEATS = Map.of("election-timeout", "100s..200s", "heartbeat", "40s");
 
-    /** A network in which each message takes the same time, and disks that take none. */
-    static final SimulationConfig WORLD = new SimulationConfig(
-            new NetworkConfig(Distribution.constant(LATENCY), Probability.NEVER, Probability.NEVER),
-            new DiskConfig(NO_TIME, NO_TIME, NO_TIME, Long.MAX_VALUE),
-            1_000_000);
+    static final SimulationConfig WORLD = world(LATENCY);
 
     private final Simulation simulation;
     private final Cluster cluster;
@@ -117,5 +113,13 @@ final class OperationCostTrial {
                 .filter(kind -> !kind.kind().startsWith("Client"))
                 .mapToLong(MessageTraffic::sent)
                 .sum();
+    }
+
+    /** Returns a network in which each message takes the same nanoseconds, and disks that take none. */
+    static SimulationConfig world(long latency) {
+        return new SimulationConfig(
+                new NetworkConfig(Distribution.constant(latency), Probability.NEVER, Probability.NEVER),
+                new DiskConfig(NO_TIME, NO_TIME, NO_TIME, Long.MAX_VALUE),
+                1_000_000);
     }
 }

@@ -8,12 +8,7 @@ import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.scenarios.bench.BareCluster;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.SimulationConfig;
-import dev.orrery.sim.disk.DiskConfig;
-import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.random.Distribution;
-import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
@@ -23,7 +18,6 @@ final class SplitVoteTrial {
     private static final long MS = 1_000_000;
     private static final DurationRange TIMEOUT = new DurationRange(150 * MS, 300 * MS);
     private static final long STEP = 20 * MS;
-    private static final Distribution NO_TIME = Distribution.constant(0);
 
     private final Simulation simulation;
     /** The term of the first leader, or the second term if that began without a leader; 0 until then. */
@@ -38,12 +32,7 @@ final class SplitVoteTrial {
      */
     SplitVoteTrial(Seed seed, int servers, int alive, double latency) {
         long oneWay = Math.round(latency * (TIMEOUT.max() - TIMEOUT.min()));
-        simulation = new Simulation(
-                seed,
-                new SimulationConfig(
-                        new NetworkConfig(Distribution.constant(oneWay), Probability.NEVER, Probability.NEVER),
-                        new DiskConfig(NO_TIME, NO_TIME, NO_TIME, Long.MAX_VALUE),
-                        1_000_000));
+        simulation = new Simulation(seed, OperationCostTrial.world(oneWay));
         simulation.observe(new Observer() {
             @Override
             public void note(NodeId node, String event, String field, long value, long at) {

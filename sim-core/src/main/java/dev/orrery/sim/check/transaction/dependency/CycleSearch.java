@@ -4,6 +4,7 @@ import dev.orrery.sim.check.transaction.isolation.Ordering;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +82,7 @@ public final class CycleSearch {
         PathSearch paths = new PathSearch(graph, dependencies);
         for (int node = 0; node < graph.transactions() && shouldContinue(paths); node++) {
             if (components.isOnCycle(node)) {
-                offer(steps(node, paths.path(node, node)));
+                offer(steps(graph, same -> same, node, paths.path(node, node)));
             }
         }
         keep(CycleKind.G0, ordering);
@@ -117,7 +118,7 @@ public final class CycleSearch {
             int[] round = new int[back.length + 1];
             round[0] = edge;
             System.arraycopy(back, 0, round, 1, back.length);
-            offer(steps(node, round));
+            offer(steps(graph, same -> same, node, round));
         }
     }
 
@@ -144,7 +145,7 @@ public final class CycleSearch {
         for (int node = 0; node < graph.transactions() && shouldContinue(paths); node++) {
             int commit = SnapshotGraph.commit(node);
             if (components.isOnCycle(commit)) {
-                offer(stepsOfSnapshots(snapshots, commit, paths.path(commit, commit)));
+                offer(steps(snapshots, SnapshotGraph::node, commit, paths.path(commit, commit)));
             }
         }
     }
@@ -172,20 +173,11 @@ public final class CycleSearch {
         }
     }
 
-    private List<Cycle.Step> steps(int start, int[] edges) {
-        Cycle.Path path = new Cycle.Path(component.nodeOf(start));
+    private List<Cycle.Step> steps(DependencyGraph searched, IntUnaryOperator original, int start, int[] edges) {
+        Cycle.Path path = new Cycle.Path(component.nodeOf(original.applyAsInt(start)));
         for (int edge : edges) {
-            int target = graph.target(edge);
-            path.add(graph, edge, component.nodeOf(target), graph.isTransaction(target));
-        }
-        return path.steps();
-    }
-
-    private List<Cycle.Step> stepsOfSnapshots(DependencyGraph snapshots, int start, int[] edges) {
-        Cycle.Path path = new Cycle.Path(component.nodeOf(SnapshotGraph.node(start)));
-        for (int edge : edges) {
-            int target = SnapshotGraph.node(snapshots.target(edge));
-            path.add(snapshots, edge, component.nodeOf(target), graph.isTransaction(target));
+            int target = original.applyAsInt(searched.target(edge));
+            path.add(searched, edge, component.nodeOf(target), graph.isTransaction(target));
         }
         return path.steps();
     }
