@@ -85,7 +85,7 @@ public final class MetadataServer implements Process {
                 if (refusal(command, subject) == null) {
                     supervisor.remove(subject);
                 }
-                yield refusal(command, subject) == null && hasLeft(subject);
+                yield namespace.isRetired(subject);
             }
             default -> raft().operate(command, subject);
         };
@@ -99,13 +99,9 @@ public final class MetadataServer implements Process {
         if (group.contains(subject)) {
             return "it is a metadata server";
         }
-        return hasLeft(subject) || namespace.view().members().size() > options.copies()
+        return namespace.canSpare(subject)
                 ? null
                 : "too few block servers would remain for " + options.copies() + " replicas";
-    }
-
-    private boolean hasLeft(NodeId server) {
-        return !namespace.view().has(server);
     }
 
     @Override

@@ -226,6 +226,16 @@ public final class Namespace implements StateMachine {
         return BlockId.toValue(unused);
     }
 
+    /** Returns whether the operator has removed a server. A server that was only expelled may join again. */
+    boolean isRetired(NodeId server) {
+        return retired.contains(server);
+    }
+
+    /** Returns whether enough members remain without a server. */
+    boolean canSpare(NodeId server) {
+        return !view.has(server) || view.members().size() > leastMembers;
+    }
+
     /** Returns the present block servers. */
     public View view() {
         return view;

@@ -112,8 +112,7 @@ final class Supervisor implements GroupMember.Service {
 
     /** Proposes one departure at a time, again after each that had to wait for another command. */
     private void removeUnwanted() {
-        List<NodeId> members = namespace.view().members();
-        unwanted.removeIf(server -> !members.contains(server) || members.size() <= options.copies());
+        unwanted.removeIf(server -> namespace.isRetired(server) || !namespace.canSpare(server));
         unwanted.stream().findFirst().ifPresent(server -> propose("leave", server));
     }
 

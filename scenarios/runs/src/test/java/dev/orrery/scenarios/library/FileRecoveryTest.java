@@ -65,4 +65,24 @@ final class FileRecoveryTest {
                 """);
         assertEquals(Operation.Outcome.OK, run.history().get(2).outcome(), "seed 1");
     }
+
+    @Test
+    void serverThatIsRemovedWhileExpelledDoesNotRejoin() {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: ring-fs, nodes: 6, options: {copies: 1, write-quorum: 1, block-size: 100}}
+                duration: 12s
+                workload:
+                  name: files
+                  clients: 1
+                  think: 1h
+                  operations:
+                    - {client: c1, at: 6s, f: create, key: 1, value: /log}
+                    - {client: c1, at: 7s, f: append, key: 1, value: [/log, 1, 1000]}
+                    - {client: c1, at: 10s, f: pread, key: 1, value: [/log, 0, 1000]}
+                faults:
+                  - {partition: {target: n6}, at: 500ms, for: 4500ms}
+                  - {remove-node: {target: n6, leave-after: 5s}, at: 4s}
+                """);
+        assertEquals(Operation.Outcome.OK, run.history().get(2).outcome(), "seed 1");
+    }
 }
