@@ -118,7 +118,7 @@ final class KeySteps {
                     .mapToDouble(number -> clues.getOrDefault(number, 0.0))
                     .reduce(0, Math::max);
             scores[i] = (scores[i] + RARE_NUMBER * clue) * interest(i) + (step.isSetback() ? SETBACK : 0);
-            if (focus.isUnrelated(steps.get(i))) {
+            if (focus.isUnrelated(steps.get(i)) || (steps.get(i).trigger().equals("boots") && chain[i] == 0)) {
                 scores[i] = -1;
             } else {
                 byShape.computeIfAbsent(step.shape(), first -> new ArrayList<>())
@@ -138,11 +138,23 @@ final class KeySteps {
         return scores;
     }
 
-    /** Weighs the messages and disk operations that led directly to the evidence. */
+    /**
+     * Weighs the messages and disk operations that led directly to the evidence. A node may count responses in state that is not recorded, so
+     * this includes the messages of the same shape that it received without an effect just before.
+     */
     private double[] chain() {
         double[] chain = new double[steps.size()];
+        Map<String, Integer> nextActions = new HashMap<>();
         for (int i = steps.size() - 1; i >= 0; i--) {
             TraceStep step = steps.get(i);
+            Integer next = nextActions.get(step.node());
+            if (hasEffect(i)) {
+                nextActions.put(step.node(), i);
+            } else if (next != null
+                    && step.kind() == TraceKind.RECV
+                    && traits.get(next).shape().startsWith(traits.get(i).shape())) {
+                chain[i] = chain[next] * ALONG_CHAIN;
+            }
             chain[i] = isEvidence.test(step) ? 1 : chain[i];
             if (step.cause() >= 0 && step.kind() != TraceKind.TIMER_FIRE) {
                 chain[step.cause()] = Math.max(chain[step.cause()], chain[i] * ALONG_CHAIN);
@@ -182,12 +194,16 @@ final class KeySteps {
     private double interest(int index) {
         TraceStep step = steps.get(index);
         double factor = step.number() >= lastCrashes.getOrDefault(step.node(), Long.MAX_VALUE) ? AFTER_CRASH : 1;
-        if (step.node().isEmpty() || step.trigger().equals("boots")) {
+        if (step.node().isEmpty()) {
             // The list of faults already says when they start and end.
             return NO_EFFECT;
-        } else if (traits.get(index).changesNode() || !step.effects().isEmpty()) {
+        } else if (hasEffect(index)) {
             return factor * (step.isFault() || step.changes().stream().anyMatch(focus::isChecked) ? CHECKED : 1);
         }
         return factor * NO_EFFECT;
+    }
+
+    private boolean hasEffect(int index) {
+        return traits.get(index).changesNode() || !steps.get(index).effects().isEmpty();
     }
 }

@@ -29,6 +29,9 @@ final class StepText {
     /** A field that contains no further fields. */
     private static final Pattern FIELD = Pattern.compile("\\w+: (\"[^\"]*\"|\\[[^{}:]*]|[^\\[{},…][^{},]*)(?=[,}])");
 
+    /** The fields of a sent message, and its repeated receivers. */
+    private static final String CONTENTS = " \\{.*}|( [\\w-]+),(?=\\1(,|$))";
+
     private final Timeline timeline;
 
     StepText(Timeline timeline) {
@@ -76,20 +79,19 @@ final class StepText {
 
     /** Returns the distinct effects, without the contents of messages, which their receivers show. */
     private static List<String> effects(List<TraceStep> row, boolean hasDisk) {
-        List<String> effects = new ArrayList<>(row.get(0).effects());
-        for (TraceStep continuation : row.subList(1, row.size())) {
-            if (hasDisk) {
-                effects.add("step " + continuation.number() + ": " + continuation.trigger());
+        List<String> effects = new ArrayList<>();
+        for (TraceStep step : row) {
+            boolean isLater = step.number() > row.get(0).number();
+            if (isLater && hasDisk) {
+                effects.add("step " + step.number() + ": " + step.trigger());
             }
-            effects.addAll(continuation.effects());
+            String suffix = isLater && !hasDisk ? " in step " + step.number() : "";
+            step.effects().stream()
+                    .filter(effect -> hasDisk || !effect.startsWith("writes "))
+                    .map(effect -> effect.startsWith("sends ") ? effect.replaceAll(CONTENTS, "") : effect)
+                    .forEach(effect -> effects.add(effect + suffix));
         }
-        return effects.stream()
-                .filter(effect -> hasDisk || !effect.startsWith("writes "))
-                .map(effect ->
-                        effect.startsWith("sends ") ? effect.replaceAll(" \\{.*}|( [\\w-]+),(?=\\1(,|$))", "") : effect)
-                .map(StepText::shortened)
-                .distinct()
-                .toList();
+        return effects.stream().map(StepText::shortened).distinct().toList();
     }
 
     /** Reduces a message to its most informative fields, from any depth. */

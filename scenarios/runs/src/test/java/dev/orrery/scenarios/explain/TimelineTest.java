@@ -22,18 +22,23 @@ final class TimelineTest {
     private final List<TraceStep> steps = new ArrayList<>();
 
     private void step(String trigger, Change... changes) {
+        step(trigger, -1, List.of(), changes);
+    }
+
+    /** Adds a step, which completes a disk operation if it has a cause. */
+    private void step(String trigger, int cause, List<String> effects, Change... changes) {
         steps.add(new TraceStep(
                 steps.size() + 1L,
                 0,
                 "n1",
                 TraceKind.RECV,
                 trigger,
-                -1,
+                cause,
                 List.of(changes),
+                effects,
                 List.of(),
                 List.of(),
-                List.of(),
-                false));
+                cause >= 0));
     }
 
     private static Change change(String name, @Nullable String before, @Nullable String after) {
@@ -145,5 +150,32 @@ final class TimelineTest {
                         .map(line -> line.contains(".java"))
                         .toList());
         assertEquals(count, suspects.lines(true).size());
+    }
+
+    @Test
+    void responseThatANodeCollectsWithoutAVisibleEffectIsSelected() {
+        step("receives Ack {ts: 1} from n2");
+        step("receives Go", -1, List.of("sends Put to n2, n3"));
+        step("receives Ack {ts: 2} from n3");
+        step("receives Ping from n3");
+        step("receives Ack {ts: 2} from n3", -1, List.of("completes"));
+        assertEquals(List.of(3L, 5L), selected(2));
+    }
+
+    @Test
+    void initialStateIsOmitted() {
+        step("boots", change("servers[0]", null, "n1"));
+        step("Ping");
+        step("Get {key: 0}");
+        assertEquals(List.of(2L, 3L), selected(2));
+    }
+
+    @Test
+    void effectOfAContinuationHasItsOwnStepNumber() {
+        step("Put", -1, List.of("writes log[0..9]"));
+        step("has synced log[0..9]", 0, List.of("sends Ack {ts: 1} to c1"));
+        assertEquals(
+                List.of("n1 Put", "sends Ack to c1 in step 2"),
+                new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
     }
 }
