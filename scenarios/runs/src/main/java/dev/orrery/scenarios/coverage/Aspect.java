@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The aspects of a run that are counted. A cell of an aspect has one name or two, such as a fault and a role. */
 public enum Aspect {
-    /** A kind of fault, and the role of a node that it hit: {@code client} or {@code server} if it had reported none. */
+    /** A kind of fault, and the role of a node that it hit: {@code client} or {@code server} if it had reported none, {@code network} for that setting. */
     FAULTS,
     /** A kind of fault, and an event that was reported while it was active. */
     DURING,

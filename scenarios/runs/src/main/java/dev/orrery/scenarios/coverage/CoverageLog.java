@@ -8,7 +8,9 @@ import dev.orrery.sim.Observer;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.Probability;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,13 +54,16 @@ public final class CoverageLog implements Observer {
         addTargets(run.effectiveFaults(), kinds, run.result().system().clients());
         addEvents(run.effectiveFaults(), kinds);
         addOperations(run.history().operations(), run.result().system().name());
+        NetworkConfig network = run.executedScenario().network();
         for (MessageTraffic traffic : run.traffic()) {
             add(Aspect.MESSAGES, traffic.kind(), "sent");
             if (traffic.lost() > 0) {
                 add(Aspect.MESSAGES, traffic.kind(), "lost");
+                addNetwork("loss", network.loss());
             }
             if (traffic.duplicated() > 0) {
                 add(Aspect.MESSAGES, traffic.kind(), "duplicated");
+                addNetwork("duplicate", network.duplicate());
             }
         }
         for (MessageReceiver receiver : run.receivers()) {
@@ -72,6 +77,12 @@ public final class CoverageLog implements Observer {
         List<String> changed = run.changedOptions();
         for (String option : changed) {
             changed.forEach(other -> add(Aspect.PAIRS, run.result().system().name() + " " + option, other));
+        }
+    }
+
+    private void addNetwork(String kind, Probability setting) {
+        if (!setting.equals(Probability.NEVER)) {
+            add(Aspect.FAULTS, kind, "network");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.coverage;
 
+import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.library.Library;
@@ -32,7 +33,7 @@ public final class Holes {
 
     private final Coverage coverage;
     private final long period;
-    private final Target usualTarget;
+
     private final List<Hole> holes = new ArrayList<>();
 
     /**
@@ -50,18 +51,13 @@ public final class Holes {
 
         /** Returns the keys of its JSON object. */
         public Map<String, Object> json() {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("what", ReleasedNames.GAPS.released(what));
-            json.put("names", names);
-            json.put("remedy", remedy);
-            return json;
+            return JsonText.object("what", ReleasedNames.GAPS.released(what), "names", names, "remedy", remedy);
         }
     }
 
     private Holes(Coverage coverage, long virtualNanos) {
         this.coverage = coverage;
         period = rounded(virtualNanos / PARTS);
-        usualTarget = coverage.runs(Aspect.ROLES, LEADER) > 0 ? Target.role(LEADER) : Target.one();
     }
 
     /**
@@ -106,6 +102,12 @@ public final class Holes {
         return "- " + FaultKeys.entry(kind, parameters, target, event, period, rounded(period / PARTS));
     }
 
+    /** Proposes a fault of the leader. Servers without a leader may talk only to clients, so a partition then isolates a client. */
+    private String usualFault(String kind) {
+        Target withoutLeader = kind.equals("partition") ? Target.nodes("c1") : Target.one();
+        return fault(kind, "", coverage.runs(Aspect.ROLES, LEADER) > 0 ? Target.role(LEADER) : withoutLeader, "");
+    }
+
     /** Returns the kinds of faults in the order of the reference. */
     private List<String> kinds() {
         return FaultKeys.simpleKinds().stream()
@@ -118,19 +120,17 @@ public final class Holes {
         Map<FaultFamily, List<String>> families = kinds().stream()
                 .collect(Collectors.groupingBy(
                         FaultFamily::of, () -> new EnumMap<>(FaultFamily.class), Collectors.toList()));
-        Map<FaultFamily, List<String>> missing = new EnumMap<>(FaultFamily.class);
-        families.forEach((family, kinds) -> missing.put(
-                family,
-                kinds.stream()
-                        .filter(kind -> coverage.runs(Aspect.FAULTS, kind) == 0)
-                        .toList()));
-        missing.entrySet().stream()
-                .filter(family -> !family.getValue().isEmpty())
-                .sorted(Comparator.comparing(family -> !family.getValue().equals(families.get(family.getKey()))))
-                .forEach(family -> add(
-                        family.getKey().words(),
-                        family.getValue(),
-                        fault(family.getValue().get(0), "", usualTarget, "")));
+        List<String> untried = new ArrayList<>(never(Aspect.FAULTS));
+        untried.retainAll(coverage.without(Aspect.FAULTS, "network"));
+        families.entrySet().stream()
+                .sorted(Comparator.comparing(family -> !untried.containsAll(family.getValue())))
+                .forEach(family -> {
+                    List<String> missing =
+                            family.getValue().stream().filter(untried::contains).toList();
+                    if (!missing.isEmpty()) {
+                        add(family.getKey().words(), missing, usualFault(missing.get(0)));
+                    }
+                });
     }
 
     /** Adds the faults of processes and links that never hit a client. A nemesis hits only servers. */

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.coverage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -149,5 +150,32 @@ final class HolesTest {
         assertEquals(
                 "as in the scenario raft-joint-change",
                 hole(holes(QUIET), "events").orElseThrow().remedy());
+    }
+
+    @Test
+    void unreliableNetworkCoversLossAndDuplicates() throws IOException {
+        assertEquals(
+                "duplicate",
+                names(QUIET + "network: {loss: 5%}", "degraded network").get(0));
+        assertEquals(
+                List.of("loss", "reorder"),
+                names(QUIET + "network: {duplicate: 5%}", "degraded network").subList(0, 2));
+    }
+
+    @Test
+    void proposedNetworkFaultsAffectServersThatTalkOnlyToClients() throws IOException {
+        String redlock = """
+                name: only-clients
+                system: {name: redlock}
+                duration: 2s
+                workload: {name: critical-section, clients: 2}
+                """;
+        for (String what : List.of("degraded network", "partitions")) {
+            Hole hole = hole(holes(redlock), what).orElseThrow();
+            assertFalse(
+                    names(redlock + "faults:\n  " + hole.remedy(), what)
+                            .contains(hole.names().get(0)),
+                    hole::toString);
+        }
     }
 }

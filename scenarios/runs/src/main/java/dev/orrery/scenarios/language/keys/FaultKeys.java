@@ -16,6 +16,8 @@ import dev.orrery.sim.fault.ClockFault;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.FaultAction;
 import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.fault.LinkFault;
+import dev.orrery.sim.fault.Links;
 import dev.orrery.sim.fault.NetworkFault;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
@@ -187,6 +189,9 @@ public final class FaultKeys {
         boolean restarts = action instanceof ProcessFault.Shutdown;
         if (action instanceof ProcessFault.Shutdown shutdown) {
             action = shutdown.restartingAfter(DurationRange.exactly(length));
+        } else if (action instanceof LinkFault link) {
+            // Some servers talk only to clients.
+            action = link.withLinks(new Links(link.links().direction(), Links.Peers.ALL));
         }
         Timing timing = restarts || example.lasts() ? new Every(DurationRange.exactly(period)) : new At(period);
         if (!event.isEmpty()) {
