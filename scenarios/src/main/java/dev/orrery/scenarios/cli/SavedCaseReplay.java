@@ -94,9 +94,7 @@ record SavedCaseReplay(
         }
         List<String> lines = new ArrayList<>();
         lines.add(output.symbols().of(verdict) + " " + name + "  " + RunWording.savedCase(replay.outcome(), check));
-        if (!replay.reason().isEmpty()) {
-            lines.add("      " + replay.reason());
-        }
+        replay.reason().replace("; ", "\n").lines().forEach(line -> lines.add("      " + line));
         if (replay.similar() != null) {
             lines.add("      " + save(name, replay.similar()));
         }

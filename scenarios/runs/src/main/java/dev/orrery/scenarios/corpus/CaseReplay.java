@@ -5,7 +5,6 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
-import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -110,13 +109,16 @@ public record CaseReplay(
         if (failed != null) {
             return new CaseReplay(Outcome.STILL_FAILS_IN_A_SIMILAR_RUN, similar.describe(), failed.executedScenario());
         }
-        List<String> reasons = missing(run);
+        List<String> reasons = new ArrayList<>(run.result().plan().neverFired());
         if (run.result().outcome().verdict() != Verdict.PASS) {
-            reasons.add("the saved run is inconclusive");
+            reasons.add("the saved run is inconclusive: " + run.result().reason());
             run.result().checks().stream()
-                    .filter(check -> run.result().hasServices() && check.verdict() == Verdict.INCONCLUSIVE)
+                    .filter(check -> check.verdict() == Verdict.INCONCLUSIVE)
                     .limit(1)
                     .forEach(check -> reasons.add(check.brief()));
+        }
+        if (run.result().operations().all() == 0 && !run.result().hasServices()) {
+            reasons.add("no client started an operation");
         }
         // A fix often changes the messages that a case pins, but the original scenario still tests the bug.
         boolean isFixed = (reasons.isEmpty() || similar.hasOriginPassed()) && !similar.isUndecided();
@@ -130,19 +132,5 @@ public record CaseReplay(
         return signature.equals(saved.signature())
                 || (signature.check().equals(saved.signature().check())
                         && !saved.version().equals(Version.current().stamp()));
-    }
-
-    /** Returns the parts of the case that did not occur. */
-    private static List<String> missing(FinishedRun run) {
-        List<String> missing = new ArrayList<>();
-        RunResult result = run.result();
-        if (result.outcome().interrupted()) {
-            missing.add("the run was interrupted");
-        }
-        missing.addAll(result.plan().neverFired());
-        if (result.operations().all() == 0 && !result.hasServices()) {
-            missing.add("no client started an operation");
-        }
-        return missing;
     }
 }

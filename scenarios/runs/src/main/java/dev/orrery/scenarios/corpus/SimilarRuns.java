@@ -129,7 +129,7 @@ public final class SimilarRuns {
 
     /** Decides whether a number of passing seeds is evidence of a fix. */
     private void weigh(@Nullable FailureRate rate, int seeds) {
-        isWeak = rate != null && seeds < rate.seedsNeeded();
+        isWeak = !isUndecided() && rate != null && seeds < rate.seedsNeeded();
         tried.add(
                 rate == null
                         ? "the case does not record how rare its failure is"

@@ -94,4 +94,11 @@ final class SimilarRunsTest {
                 .orElseThrow()
                 .isCurrent());
     }
+
+    @ParameterizedTest
+    @CsvSource({"mutant: none, true", "quorum: 3, false"})
+    void moreSeedsAreAdvisedOnlyIfTheyCanShowAFix(String fix, boolean isAdvised) throws InvalidCaseException {
+        SavedCase saved = SavedCase.read("case.yaml", fixed(saved("n1"), fix).replace("3 of 3", "3 of 70"));
+        assertEquals(isAdvised, CaseReplay.of(saved, 6, Progress.NONE).reason().contains("--similar"));
+    }
 }
