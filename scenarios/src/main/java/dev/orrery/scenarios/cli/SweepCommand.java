@@ -42,6 +42,7 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -255,8 +256,9 @@ final class SweepCommand extends Subcommand {
                     ? corpus
                     : out.resolve(argument.folder()).resolve("cases");
             if (cases != null) {
-                failures.saveCases(
-                        summary, cases, file -> output.printPath("case", file), note -> report("note: " + note));
+                Consumer<Path> saved =
+                        json ? file -> report("saved the case " + file) : file -> output.printPath("case", file);
+                failures.saveCases(summary, cases, saved, note -> report("note: " + note));
             }
         }
         return ExitCode.of(summary);

@@ -122,4 +122,21 @@ final class ShrinkCommandTest {
         assertEquals(1, orrery("replay", cases).exitCode());
         assertFalse(orrery(sweep).out().contains("brittle-throw-no-exception-0x"));
     }
+
+    @Test
+    void sweepWithJsonReportsItsCaseOnStandardError() throws IOException {
+        String cases = folder.resolve("cases").toString();
+        Outcome swept = orrery(
+                "sweep",
+                scenario("throw"),
+                "--seeds",
+                "1",
+                "--json",
+                "--out",
+                folder.toString(),
+                "--save-failures",
+                cases);
+        assertTrue(swept.err().contains("brittle-throw-no-exception-0x0"), swept::toString);
+        assertFalse(swept.out().contains(cases));
+    }
 }
