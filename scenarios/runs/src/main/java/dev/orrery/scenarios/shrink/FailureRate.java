@@ -34,9 +34,14 @@ public record FailureRate(int failed, int runs) {
         long events = 0;
         while (failed < ENOUGH_FAILURES && runs < limit && events < MAX_EVENTS && !progress.isCancelled()) {
             progress.report(runs++, limit);
-            FinishedRun run = Runs.run(subject, new Seed(failedSeed.value() + runs), options);
-            failed += Signature.fails(run.result(), check) ? 1 : 0;
-            events += run.result().extent().events();
+            try {
+                FinishedRun run = Runs.run(subject, new Seed(failedSeed.value() + runs), options);
+                failed += Signature.fails(run.result(), check) ? 1 : 0;
+                events += run.result().extent().events();
+            } catch (RuntimeException | Error crash) {
+                // Another seed's crash must not lose the shrunk case. Its cost is unknown, so the measurement ends.
+                break;
+            }
         }
         return new FailureRate(failed, runs);
     }

@@ -85,7 +85,8 @@ final class Oracle {
         if (!beginRun()) {
             return false;
         }
-        boolean fails = isAccepted(subject) && isWanted(run(subject)) && isValid(subject);
+        FinishedRun run = runIfAccepted(subject);
+        boolean fails = run != null && isWanted(run) && isValid(subject);
         results.put(subject.sha256(), fails);
         return fails;
     }
@@ -98,11 +99,7 @@ final class Oracle {
     /** Runs a scenario that need not be valid as a file; null if its system rejects it, and after the last run. */
     @Nullable
     FinishedRun tryOut(Scenario scenario) {
-        if (!beginRun()) {
-            return null;
-        }
-        Subject subject = Subject.of(scenario, "");
-        return isAccepted(subject) ? run(subject) : null;
+        return beginRun() ? runIfAccepted(Subject.of(scenario, "")) : null;
     }
 
     /** Counts another run; returns false if there may be none. */
@@ -123,18 +120,18 @@ final class Oracle {
         return run;
     }
 
-    /** Returns whether the system accepts these servers and options. */
-    private boolean isAccepted(Subject subject) {
+    /** Runs a candidate; returns null if the system rejects its servers or options, or if it crashes, which is another failure. */
+    private @Nullable FinishedRun runIfAccepted(Subject subject) {
         SystemSpec system = subject.scenario().system();
         if (system.providerForNodes().objection(system.nodes().size(), system.options()) != null
                 || (isSensible && system.provider().doubt(system.options()) != null)) {
-            return false;
+            return null;
         }
         try {
             system.provider().cluster(system.servers(), system.options());
-            return true;
-        } catch (IllegalArgumentException refused) {
-            return false;
+            return run(subject);
+        } catch (RuntimeException | LinkageError rejected) {
+            return null;
         }
     }
 

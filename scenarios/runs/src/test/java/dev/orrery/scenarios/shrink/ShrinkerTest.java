@@ -17,6 +17,7 @@ import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.check.Check;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;
@@ -325,5 +326,17 @@ final class ShrinkerTest {
         ShrinkResult shrunk =
                 Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE).orElseThrow();
         assertEquals(subject.scenario().duration(), shrunk.subject().scenario().duration(), "seed 7");
+    }
+
+    @Test
+    void runThatCrashesDoesNotAbortShrinking() {
+        Check crashing = new Check.OnHistory("crashing", "Lacks a class.", () -> {
+            throw new NoClassDefFoundError("Missing");
+        });
+        Subject subject = Subject.of(
+                Brittle.subject("all-of-it").scenario().withCriteria(List.of(crashing), List.of(), List.of()), "");
+        assertEquals(new FailureRate(0, 1), FailureRate.measure(subject, SEED, "unbroken", 2, Progress.NONE));
+        ShrinkResult shrunk = shrink("all-of-it");
+        assertFalse(new Oracle(shrunk.signature(), SEED, shrunk.run(), 1, Progress.NONE).fails(subject.scenario()));
     }
 }
