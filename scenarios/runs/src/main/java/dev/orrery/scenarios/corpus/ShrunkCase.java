@@ -15,9 +15,7 @@ import dev.orrery.scenarios.shrink.Shrinker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /** The result of shrinking a run of the named scenario, with the file in which to save it. */
@@ -73,14 +71,11 @@ public record ShrunkCase(String scenario, ShrinkResult shrunk, Path file) {
         json.put("after", json(shrunk.after()));
         json.put("runs", shrunk.runs());
         json.put("atFixedPoint", shrunk.atFixedPoint());
-        List<Object> steps = new ArrayList<>();
-        shrunk.steps().forEach(step -> {
-            Map<String, Object> entry = new LinkedHashMap<>();
-            entry.put("dimension", step.dimension());
-            entry.put("runs", step.runs());
-            steps.add(entry);
-        });
-        json.put("steps", steps);
+        json.put(
+                "steps",
+                shrunk.steps().stream()
+                        .map(step -> JsonText.object("dimension", step.dimension(), "runs", step.runs()))
+                        .toList());
         json.put("digest", Codec.hexadecimal(shrunk.run().result().extent().digest()));
         json.put("file", file.toString());
         json.put("yaml", shrunk.subject().text());

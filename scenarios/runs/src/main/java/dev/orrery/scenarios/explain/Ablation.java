@@ -42,7 +42,7 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
     public record Pair(String one, String other) {}
 
     /** Returns whether a fault is necessary, alone or as one of a pair. */
-    boolean implicates(String id) {
+    public boolean implicates(String id) {
         return faults.contains(new Single(id, true))
                 || pairs.stream()
                         .anyMatch(pair -> pair.one().equals(id) || pair.other().equals(id));

@@ -147,31 +147,19 @@ public record CausalPast(
 
     /** Returns the positions of all influences. Events are visited from the last to the first, since causes come first. */
     private static BitSet influences(Trace trace, long apex, List<Long> found) {
-        long[] previous = previous(trace, apex);
+        Set<String> reached = new TreeSet<>();
         BitSet inside = new BitSet();
         inside.set(position(trace, apex));
         found.forEach(event -> include(trace, event, inside));
         for (long event = apex; event >= trace.first(); event--) {
-            if (inside.get(position(trace, event))) {
+            String node = trace.node(event);
+            if (inside.get(position(trace, event)) || (!node.isEmpty() && reached.contains(node))) {
+                reached.add(node);
+                include(trace, event, inside);
                 include(trace, trace.cause(event), inside);
-                include(trace, previous[position(trace, event)], inside);
             }
         }
         return inside;
-    }
-
-    /** Returns for each event the previous one on the same node; 0 if there is none. */
-    private static long[] previous(Trace trace, long apex) {
-        long[] previous = new long[position(trace, apex) + 1];
-        Map<String, Long> last = new TreeMap<>();
-        for (long event = trace.first(); event <= apex; event++) {
-            String node = trace.node(event);
-            if (!node.isEmpty()) {
-                Long before = last.put(node, event);
-                previous[position(trace, event)] = before == null ? 0 : before;
-            }
-        }
-        return previous;
     }
 
     private static void include(Trace trace, long event, BitSet inside) {

@@ -97,14 +97,9 @@ public final class ExplanationJson {
     }
 
     private static List<Object> faults(Ablation ablation) {
-        List<Object> faults = new ArrayList<>();
-        ablation.faults().forEach(single -> {
-            Map<String, Object> json = new LinkedHashMap<>();
-            json.put("id", single.id());
-            json.put("necessary", single.necessary());
-            faults.add(json);
-        });
-        return faults;
+        return ablation.faults().stream()
+                .<Object>map(single -> JsonText.object("id", single.id(), "necessary", single.necessary()))
+                .toList();
     }
 
     private static List<Object> pairs(Ablation ablation) {

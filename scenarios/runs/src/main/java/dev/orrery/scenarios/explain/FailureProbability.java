@@ -113,42 +113,28 @@ public record FailureProbability(
         }
 
         private Point point(long event) {
-            Point point = known.get(event);
-            if (point == null) {
-                point = measure(event);
-                known.put(event, point);
-            }
-            return point;
+            return known.computeIfAbsent(event, this::measure);
         }
 
         private Point measure(long event) {
             int failing = 0;
             for (int number = 1; number <= tries; number++) {
-                Reseeding reseeding = new Reseeding(event, seed(number));
-                failing += variations.fails(executed, RunOptions.LEAN.reseeding(reseeding)) ? 1 : 0;
+                Seed seed = new Seed(Mix.combine(variations.seed().value(), number));
+                failing += variations.fails(executed, RunOptions.LEAN.reseeding(new Reseeding(event, seed))) ? 1 : 0;
             }
             return new Point(event, timeline.upTo(event).map(TraceStep::at).orElse(0L), failing);
         }
 
-        private Seed seed(int number) {
-            return new Seed(Mix.combine(variations.seed().value(), number));
-        }
-
         /** Finds the event by bisection between the last point at which some run passed and the next point. */
         private @Nullable Turn turn() {
-            Point passing = null;
-            Point failing = null;
-            for (Point point : known.values()) {
-                if (point.failing() < tries) {
-                    passing = point;
-                    failing = null;
-                } else if (failing == null) {
-                    failing = point;
-                }
-            }
-            if (passing == null || failing == null) {
+            Point passing = known.descendingMap().values().stream()
+                    .filter(point -> point.failing() < tries)
+                    .findFirst()
+                    .orElse(null);
+            if (passing == null || passing.event() == known.lastKey()) {
                 return null;
             }
+            Point failing = known.higherEntry(passing.event()).getValue();
             while (failing.event() - passing.event() > 1) {
                 Point middle = point(passing.event() + (failing.event() - passing.event()) / 2);
                 if (middle.failing() < tries) {

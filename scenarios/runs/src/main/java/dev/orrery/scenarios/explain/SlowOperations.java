@@ -77,11 +77,8 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
     /** Returns the slowest operations of a run that match a condition. */
     static SlowOperations ofAll(FinishedRun run, Predicate<Operation> condition) {
         Finder finder = new Finder(run);
-        List<Operation> slowest = run.history().operations().stream()
-                .filter(condition)
-                .sorted(Comparator.comparingLong(finder::nanos).reversed())
-                .limit(MAX_OPERATIONS)
-                .toList();
+        List<Operation> slowest =
+                finder.slowest(run.history().operations().stream().filter(condition));
         return finder.describe(
                 null,
                 slowest,
@@ -92,15 +89,8 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
     /** Returns some operations, those that took the longest first, with all events until the last of them. */
     static SlowOperations of(List<Operation> operations, FinishedRun run) {
         Finder finder = new Finder(run);
-        List<Operation> slowest = operations.stream()
-                .sorted(Comparator.comparingLong(finder::nanos).reversed())
-                .limit(MAX_OPERATIONS)
-                .toList();
-        return finder.describe(
-                null,
-                slowest,
-                0,
-                operations.stream().mapToLong(finder::end).max().orElse(0));
+        long end = operations.stream().mapToLong(finder::end).max().orElse(0);
+        return finder.describe(null, finder.slowest(operations.stream()), 0, end);
     }
 
     private static final class Finder {
@@ -117,6 +107,13 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                     outage,
                     operations.stream().map(this::waiting).toList(),
                     events(from, to, outage == null ? activeAt(from) : outage.faults()));
+        }
+
+        List<Operation> slowest(Stream<Operation> operations) {
+            return operations
+                    .sorted(Comparator.comparingLong(this::nanos).reversed())
+                    .limit(MAX_OPERATIONS)
+                    .toList();
         }
 
         private List<String> activeAt(long time) {
@@ -136,15 +133,12 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
         }
 
         private Waiting waiting(Operation operation) {
-            List<Request> requests = requests(operation);
+            List<Request> requests = new ArrayList<>(requests(operation));
             int leftOut = Math.max(0, requests.size() - MAX_REQUESTS);
-            List<Request> shown = leftOut == 0
-                    ? requests
-                    : Stream.concat(
-                                    requests.subList(0, MAX_REQUESTS - 1).stream(),
-                                    Stream.of(requests.get(requests.size() - 1)))
-                            .toList();
-            return new Waiting(operation, nanos(operation), shown, leftOut);
+            if (leftOut > 0) {
+                requests.subList(MAX_REQUESTS - 1, requests.size() - 1).clear();
+            }
+            return new Waiting(operation, nanos(operation), requests, leftOut);
         }
 
         /** Returns the messages that a client sent to servers while its operation was open, with their results. */

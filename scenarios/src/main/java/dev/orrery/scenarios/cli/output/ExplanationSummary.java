@@ -223,7 +223,7 @@ public final class ExplanationSummary {
             Ablation.Single single = ablation.faults().get(fault);
             String verdict = single.necessary()
                     ? symbols.failure("necessary")
-                    : isInPair(single.id(), ablation)
+                    : ablation.implicates(single.id())
                             ? symbols.uncertain("interchangeable")
                             : symbols.faint("unnecessary");
             lines.add(INDENT + single.id() + INDENT + verdict + INDENT + describe(fault));
@@ -234,11 +234,6 @@ public final class ExplanationSummary {
         if (!ablation.pairsTried()) {
             lines.add(INDENT + symbols.faint("there are too many faults to try all pairs"));
         }
-    }
-
-    private static boolean isInPair(String id, Ablation ablation) {
-        return ablation.pairs().stream()
-                .anyMatch(pair -> pair.one().equals(id) || pair.other().equals(id));
     }
 
     private String describe(int fault) {
