@@ -69,11 +69,6 @@ abstract class RealLock extends LockProvider implements NativeSystem {
     }
 
     @Override
-    public long lockRetryNanos(Options options) {
-        return options.get(RETRY_DELAY).max();
-    }
-
-    @Override
     protected final List<Option<?>> ownOptions() {
         return Stream.<Option<?>>concat(
                         serverOptions().stream(), Stream.of(TTL, STORE_TIMEOUT, RETRY_DELAY, RENEWAL_INTERVAL))

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.time.DurationRange;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -279,15 +280,31 @@ public interface SystemProvider {
     @API(status = STABLE, since = "0.1.0")
     record EventType(String name, String field, String description) {}
 
-    /** Returns what an operation does with a lock; null, the default, leaves this to the workload. */
+    /** Returns what an operation does with a lock, or null. By default, the operations have the steps' names in lower case. */
     @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
     default @Nullable LockStep lockStep(String f) {
-        return null;
+        return switch (f) {
+            case "acquire" -> LockStep.ACQUIRE;
+            case "try" -> LockStep.TRY;
+            case "extend" -> LockStep.EXTEND;
+            case "release" -> LockStep.RELEASE;
+            default -> null;
+        };
     }
 
-    /** Returns the longest delay between the attempts of a client that waits for a lock, in nanoseconds. It is not an outage. The default is 0. */
+    /**
+     * Returns the longest delay between the attempts of a client that waits for a lock, in nanoseconds. It is not an outage. The default is
+     * the longest duration in the options {@code retry-delay} and {@code poll}, or 0 without them.
+     */
     @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
     default long lockRetryNanos(Options options) {
-        return 0;
+        return options().stream()
+                .filter(option -> List.of("retry-delay", "poll").contains(option.name()))
+                .filter(option ->
+                        option.form() instanceof Option.Form.Duration || option.form() instanceof Option.Form.Range)
+                .<Object>map(options::get)
+                .mapToLong(value -> value instanceof DurationRange range ? range.max() : (Long) value)
+                .max()
+                .orElse(0);
     }
 }

@@ -7,7 +7,6 @@ import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import java.util.List;
@@ -105,12 +104,6 @@ public interface WorkloadProvider {
      * @param endedAt the end of the run in virtual nanoseconds
      */
     default @Nullable LockUsage lockUsage(Options options, History history, List<LockTerm> terms, long endedAt) {
-        return null;
-    }
-
-    /** Returns what an operation does with a lock; null, the default, if it does nothing with a lock. */
-    @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
-    default @Nullable LockStep lockStep(String f) {
         return null;
     }
 

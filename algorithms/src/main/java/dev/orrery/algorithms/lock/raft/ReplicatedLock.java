@@ -27,11 +27,6 @@ public abstract class ReplicatedLock extends LockProvider {
             .varied(AnyDuration.SAFE);
 
     @Override
-    public long lockRetryNanos(Options options) {
-        return options.get(POLL);
-    }
-
-    @Override
     protected List<EventType> ownEvents() {
         return SERVERS.events();
     }

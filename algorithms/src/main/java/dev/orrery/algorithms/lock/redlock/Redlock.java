@@ -81,11 +81,6 @@ public final class Redlock extends LockProvider {
     }
 
     @Override
-    public long lockRetryNanos(Options options) {
-        return options.get(RETRY_DELAY).max();
-    }
-
-    @Override
     protected List<Option<?>> ownOptions() {
         return List.of(
                 TTL,

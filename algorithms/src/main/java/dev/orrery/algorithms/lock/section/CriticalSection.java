@@ -10,7 +10,6 @@ import dev.orrery.sim.check.model.LockModels.LockModel;
 import dev.orrery.sim.check.model.LockModels.SemaphoreModel;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
@@ -155,11 +154,6 @@ public final class CriticalSection implements WorkloadProvider {
     @Override
     public List<Invocation> plannable() {
         return List.of(new Invocation("acquire", null, null), new Invocation("try", null, null));
-    }
-
-    @Override
-    public @Nullable LockStep lockStep(String f) {
-        return SectionClient.lockStep(f);
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
@@ -62,11 +61,6 @@ public final class LeaderElection implements WorkloadProvider {
     }
 
     /** Returns no checks: a leader never releases the lock, so only the system's checks can tell whether two terms overlapped. */
-    @Override
-    public @Nullable LockStep lockStep(String f) {
-        return SectionClient.lockStep(f);
-    }
-
     @Override
     public List<Check> checks(Options options) {
         return List.of();

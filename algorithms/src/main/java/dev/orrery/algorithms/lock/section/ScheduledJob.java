@@ -8,7 +8,6 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
@@ -101,11 +100,6 @@ public final class ScheduledJob implements WorkloadProvider {
         return options.get(MAX_HOLD) > 0 && options.get(MIN_HOLD) > options.get(MAX_HOLD)
                 ? "'min-hold' must be at most 'max-hold', which is " + Durations.format(options.get(MAX_HOLD))
                 : null;
-    }
-
-    @Override
-    public @Nullable LockStep lockStep(String f) {
-        return SectionClient.lockStep(f);
     }
 
     @Override

@@ -19,7 +19,6 @@ import dev.orrery.sim.node.Timer;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.LockStep;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -191,17 +190,6 @@ public final class SectionClient implements Client, Holder {
     /** Sets the action that runs when this client abandons its work, because it has checked its lease and found it expired. */
     public void whenStopped(Runnable action) {
         stopped = action;
-    }
-
-    /** Returns what one of the {@link #OPERATIONS} does with the lock; null if it only works under the lock. */
-    public static @Nullable LockStep lockStep(String f) {
-        return switch (f) {
-            case "acquire" -> LockStep.ACQUIRE;
-            case "try" -> LockStep.TRY;
-            case "extend" -> LockStep.EXTEND;
-            case "release" -> LockStep.RELEASE;
-            default -> null;
-        };
     }
 
     @Override

@@ -10,7 +10,6 @@ import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
@@ -141,11 +140,6 @@ public abstract class LockProvider implements SystemProvider {
     @Override
     public boolean reports(String metric, Options options) {
         return metric.equals("several-leaders");
-    }
-
-    @Override
-    public @Nullable LockStep lockStep(String f) {
-        return SectionClient.lockStep(f);
     }
 
     @Override

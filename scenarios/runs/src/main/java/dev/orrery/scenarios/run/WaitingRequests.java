@@ -119,15 +119,16 @@ final class WaitingRequests {
 
     /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */
     private static long handOverNanos(SystemSpec system, WorkloadSpec workload) {
+        if (workload.provider().exclusiveNanos(workload.options()) == 0) {
+            return 0;
+        }
         long delay = system.provider().lockRetryNanos(system.options());
-        return workload.provider().exclusiveNanos(workload.options()) == 0 ? 0 : Durations.plus(delay, delay / 4);
+        return Durations.plus(delay, delay / 4);
     }
 
-    /** Returns what an operation does with a lock. A custom system may have a bundled workload, and the other way round. */
     @Nullable
     LockStep lockStep(String f) {
-        LockStep step = setup.scenario.system().provider().lockStep(f);
-        return step == null ? setup.scenario.workload().provider().lockStep(f) : step;
+        return setup.scenario.system().provider().lockStep(f);
     }
 
     /** Returns whether a request says nothing about availability. */
