@@ -7,6 +7,7 @@ import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
@@ -67,6 +68,12 @@ public final class LogAnalysis {
     /** The latency limits that the requests without a response would miss if they had waited longer. */
     final List<Threshold> beyondTimeouts;
 
+    /** Whether each unknown outcome is a timeout that no request outlasted, so that the clients did not fall behind. */
+    final boolean keptUp;
+
+    /** The number of requests that outlasted a timeout. A run counts such a success as late. */
+    final long maybeLate;
+
     private final long inProgress;
 
     /**
@@ -88,6 +95,8 @@ public final class LogAnalysis {
         beyondTimeouts = thresholds.stream()
                 .filter(threshold -> Timeouts.mayMiss(threshold, table))
                 .toList();
+        keptUp = Timeouts.outlasting(table, 0) == 0;
+        maybeLate = Timeouts.outlasting(table, Outages.MIN_NANOS);
         inProgress = table.inProgress;
         sources = List.copyOf(table.sources);
         duplicates = FileOverlaps.in(table);

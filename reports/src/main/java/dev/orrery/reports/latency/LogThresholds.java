@@ -114,17 +114,20 @@ public final class LogThresholds {
     }
 
     private static @Nullable String doubtAboutShare(Threshold threshold, RequestCounts counts, LogAnalysis log) {
-        // The outcome info states that the effect is unknown, as in a run. Any other unknown request may have failed.
+        // A timeout with the outcome info is no failure, as in a run. Any other unknown outcome may hide failures.
         long stated = log.errors.stream()
                 .filter(error -> error.status().equals("info"))
                 .filter(error ->
                         List.of(Threshold.ALL_OPERATIONS, error.endpoint()).contains(threshold.f()))
                 .mapToLong(LogAnalysis.ErrorCount::requests)
                 .sum();
-        long unclear = threshold.measure() == Measure.FAILED ? Math.max(0, counts.unknown() - stated) : 0;
-        RequestCounts worst = counts.plus(new RequestCounts(0, 0, unclear, -unclear, 0, 0, 0));
+        long excused = counts.ok() > 0 && log.keptUp ? stated : 0;
+        long unclear = threshold.measure() == Measure.FAILED ? Math.max(0, counts.unknown() - excused) : 0;
+        long late = stated > 0 ? Math.min(counts.ok(), log.maybeLate) : 0;
+        RequestCounts worst = counts.plus(new RequestCounts(-late, late, unclear, -unclear, 0, 0, 0));
         if (!holds(threshold, worst)) {
-            return "depends on " + Format.count(unclear, "request") + " with an unknown outcome";
+            return "depends on " + Format.count(unclear + late, "request") + " with an unknown outcome"
+                    + (late > 0 ? " or deadline" : "");
         }
         // The total includes the dropped iterations, but the log does not say which endpoints they would have called.
         long dropped = log.total.counts().neverSent() - counts.neverSent();

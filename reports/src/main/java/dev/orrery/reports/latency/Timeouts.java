@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 
 /** The requests of a log that waited long and got no response. As in a run, their durations are only lower bounds. */
 final class Timeouts {
@@ -31,6 +32,19 @@ final class Timeouts {
                 && threshold.isUpperLimit()
                 && !table.unanswered.isEmpty()
                 && new Timeouts(table).mayMiss(threshold);
+    }
+
+    /** Counts the requests that took longer than the shortest unknown outcome of at least some nanoseconds. */
+    static long outlasting(RequestTable table, long minNanos) {
+        long shortest = table.unanswered.stream()
+                .filter(request -> table.outcome(request) == Outcome.UNKNOWN)
+                .mapToLong(table::duration)
+                .filter(nanos -> nanos >= minNanos)
+                .min()
+                .orElse(ENDLESS);
+        return IntStream.range(0, table.size())
+                .filter(request -> table.duration(request) > shortest)
+                .count();
     }
 
     private boolean mayMiss(Threshold threshold) {

@@ -240,6 +240,7 @@ final class LogAnalysisTest {
                 "p50<1s | 5,500,timeout,b,s | PASS",
                 "a:p99<1s | 5,500,timeout,b,s | PASS",
                 "failed<1% | 5,20,info,b,s | PASS",
+                "failed<1% | 5,2,info,b,s | INCONCLUSIVE",
                 "answered>99% | 5,,open,b,s | PASS",
                 "p99<1s | 5,,200,b,s | INCONCLUSIVE",
                 "p99<1s | 5,20 | INCONCLUSIVE",
@@ -261,6 +262,9 @@ final class LogAnalysisTest {
             delimiter = '|',
             value = {
                 "failed<1% | start_ms,end_ms~0,1 | INCONCLUSIVE",
+                "failed<1% | start_ms,end_ms,status~0,1,info | INCONCLUSIVE",
+                "failed<1% | start_ms,end_ms,status~0,1,ok~1,501,info~2,1001,info | INCONCLUSIVE",
+                "failed<1% | start_ms,end_ms,status,outcome~0,1,200,~1,501,200,info | INCONCLUSIVE",
                 "mean<1s | start_ms,end_ms,status~0,500,timeout~9000,9001,ok | INCONCLUSIVE",
                 "mean<1s | start_ms,end_ms,status~0,500,timeout~9000,9001,ok~600,601,ok | PASS",
                 "max<1s | start_ms,end_ms,status~0,,open~9000,9001,ok | FAIL",

@@ -92,7 +92,7 @@ final class Columns {
             return;
         }
         examinedNames = rows.names().size();
-        for (LogField field : List.of(LogField.GRPC, LogField.ERROR, LogField.SUCCESS)) {
+        for (LogField field : List.of(LogField.OUTCOME, LogField.GRPC, LogField.ERROR, LogField.SUCCESS)) {
             int[] found = field.among(rows.names()).stream()
                     .mapToInt(rows.names()::indexOf)
                     .toArray();

@@ -26,6 +26,8 @@ public enum LogField {
     METHOD("method requestmethod httpmethod"),
     URL("requesturi url uri path requesturl requestpath xenvoyoriginpath urloriginal urlpath"),
     STATUS("status outcome statuscode httpstatus responsecode responsestatus code result state type"),
+    /** A word that can report a failure or a timeout beside a successful status. */
+    OUTCOME("outcome status result"),
     /** The status of a gRPC call, which fails with the HTTP status 200. */
     GRPC("grpcstatus grpccode grpcstatuscode rpcgrpcstatuscode upstreamhttpgrpcstatus upstreamtrailergrpcstatus"
             + " senthttpgrpcstatus senttrailergrpcstatus"),
@@ -45,7 +47,8 @@ public enum LogField {
             Pattern.compile("(?i)^(?:(?:http|(?:http_?)?(?:request|response)|req|res)\\.)++");
 
     /** The plain names of the fields that a log may have only on the lines of failed requests, each after a space. */
-    private static final String FAILURE_NAMES = String.join(" ", "", GRPC.names, SUCCESS.names, ERROR.names);
+    private static final String FAILURE_NAMES =
+            String.join(" ", "", OUTCOME.names, GRPC.names, SUCCESS.names, ERROR.names);
 
     private final String names;
 

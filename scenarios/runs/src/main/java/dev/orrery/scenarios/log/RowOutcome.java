@@ -16,6 +16,9 @@ final class RowOutcome {
     /** Envoy's flags for a closed or reset connection, a protocol error or a timeout. */
     private static final Pattern ENVOY_ABORT = Pattern.compile(".*\\b(?:UC|DC|UR|LR|UPE|DPE|UT|SI|UMSDR)\\b.*");
 
+    /** A log level, and a value that an operation returned. */
+    private static final Pattern NO_OUTCOME = Pattern.compile("(?i)status=info|result=false");
+
     /** An outcome, with the status and the error message to show for it. */
     record Result(Outcome outcome, String status, String message) {}
 
@@ -58,10 +61,30 @@ final class RowOutcome {
         Outcome outcome = !hidden.isEmpty()
                 ? Outcome.FAILED
                 : status.isEmpty() && !grpc.isEmpty() ? Outcome.OK : outcome(status, isFinished, line);
+        if (outcome == Outcome.OK
+                && (!columns.trustsFlag || columns.get(LogField.SUCCESS).isEmpty())) {
+            outcome = inWords();
+        }
         return new Result(
                 outcome,
                 Lines.decoded(hidden.isEmpty() ? status : (status + " " + hidden).strip()),
                 outcome == Outcome.OK ? "" : Lines.decoded(message(status)));
+    }
+
+    /** Returns the first outcome in words that is not a success, or else a success. */
+    private Outcome inWords() {
+        for (int field : columns.indices(LogField.OUTCOME)) {
+            String word = columns.get(field);
+            Outcome outcome = Outcomes.ofWord(word);
+            if (outcome != null
+                    && outcome != Outcome.OK
+                    && !NO_OUTCOME
+                            .matcher(columns.rows.names().get(field) + "=" + word)
+                            .matches()) {
+                return outcome;
+            }
+        }
+        return Outcome.OK;
     }
 
     /** Returns the flags that say that a response broke off after its successful status; otherwise an empty string. */

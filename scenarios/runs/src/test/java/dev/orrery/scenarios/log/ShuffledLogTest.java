@@ -22,6 +22,8 @@ final class ShuffledLogTest {
                 "'error':{'kind':1}",
                 "'exception':{'type':'x'}",
                 "'is_error':true",
+                "'outcome':'fail'",
+                "'result':'ERROR'",
                 "'success':false"
             })
     void failureInJsonCountsOnAnyLine(String field) throws IOException {
@@ -30,13 +32,22 @@ final class ShuffledLogTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"'grpc_status':0", "'exception':null", "'success':true", "'fail_over':1", "'body':{'error':1}"})
+            strings = {
+                "'grpc_status':0",
+                "'exception':null",
+                "'success':true",
+                "'outcome':'ok'",
+                "'result':false",
+                "'result':'hit'",
+                "'fail_over':1",
+                "'body':{'error':1}"
+            })
     void otherFieldIsNoFailureOnAnyLine(String field) throws IOException {
         assertFailuresInAnyOrder(0, "{'start_ms':1,'duration_ms':10,'status':200%s}", "," + field);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"grpc_status=14", "error='no route'", "success=false"})
+    @ValueSource(strings = {"grpc_status=14", "error='no route'", "success=false", "outcome=fail"})
     void failureInAnAccessLogCountsOnAnyLine(String pair) throws IOException {
         assertFailuresInAnyOrder(
                 20, "192.0.2.1 - - [04/Mar/2026:11:00:02 +0100] 'GET / HTTP/2' 200 7 '-' 'x' rt=0.010%s", " " + pair);
