@@ -1,6 +1,7 @@
 package dev.orrery.reports.export;
 
 import dev.orrery.reports.plot.Csv;
+import dev.orrery.scenarios.history.format.JsonValues;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import java.io.IOException;
@@ -58,6 +59,6 @@ final class OperationTable implements HistoryExporter {
     }
 
     private static String text(@Nullable Object value) {
-        return value == null ? "" : value.toString();
+        return value == null ? "" : JsonValues.cell(value);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The reports on the exports of generated runs. These runs have no warm-up and no backlog, which an export would not show. */
+/** The reports on the exports of generated runs. These runs have no warm-up, which an export would not show. */
 final class ExportedRequestsTest {
     private static final List<String> LIMITS = List.of(
             "op-latency.p50: <50ms",
@@ -58,8 +58,12 @@ final class ExportedRequestsTest {
     }
 
     private String export(int seed, String format) throws IOException {
+        return export(scenario(seed), seed, format);
+    }
+
+    private String export(String text, int seed, String format) throws IOException {
         Path file = folder.resolve("requests");
-        Path scenario = Files.writeString(folder.resolve("exported.yaml"), scenario(seed));
+        Path scenario = Files.writeString(folder.resolve("exported.yaml"), text);
         orrery("run", scenario.toString(), "--seed=" + seed, "--out=" + folder.resolve("runs"));
         Outcome outcome = orrery("export", folder.resolve("runs/latest").toString(), "--to=" + format, "--out=" + file);
         assertEquals(0, outcome.exitCode(), outcome::toString);
@@ -110,5 +114,41 @@ final class ExportedRequestsTest {
                 "{name: replay, system: {name: load-balancer, nodes: 2}, duration: 5s, workload: {name: requests, arrivals: {file: requests}}}");
         Outcome outcome = orrery("run", replay.toString(), "--seed=1", "--out=" + folder.resolve("runs"));
         assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"csv, failed<21%, 3", "jepsen-edn, answered>80%, 3", "csv, failed<50%, 0"})
+    void limitThatDependsOnABacklogIsInconclusive(String format, String limit, int exitCode) throws IOException {
+        // With seed 1, 28% of the requests fail in the run, most of them because they are late.
+        String backlog = """
+                name: backlog
+                system: {name: raft-kv, nodes: 3}
+                duration: 8s
+                warm-up: 0s
+                workload: {name: register, clients: 3, rate: 20/s, timeout: 700ms}
+                faults: [{pause: all, at: 2s, for: 3s}]
+                """;
+        Outcome outcome = orrery(
+                "report",
+                export(backlog, 1, format),
+                "--threshold=" + limit,
+                "--no-charts",
+                "--out=" + folder.resolve("report"));
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft-kv, register", "raft-txn, list-append", "raft-txn, rw-register"})
+    void checkReadsAnExport(String system, String workload) throws IOException {
+        String file = export(scenario(2).replace("raft-kv", system).replace("register", workload), 2, "csv");
+        Outcome outcome = orrery("check", file);
+        assertEquals(0, outcome.exitCode(), () -> "seed 2: " + outcome);
+    }
+
+    @Test
+    void checkFindsAWrongCasInAnExport() throws IOException {
+        Path file = Path.of(export(2, "csv"));
+        Files.writeString(file, Files.readString(file).replace(",false,ok,", ",true,ok,"));
+        assertEquals(1, orrery("check", file.toString()).exitCode(), "seed 2");
     }
 }

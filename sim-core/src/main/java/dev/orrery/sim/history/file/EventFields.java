@@ -271,7 +271,7 @@ final class EventFields {
         if (output != null) {
             Object input = event.get(FieldRole.INPUT.field());
             boolean isTransaction = input instanceof List<?> parts && !parts.isEmpty() && parts.get(0) instanceof List;
-            if (input == null) {
+            if (input == null || TransactionFormat.isTransaction(output)) {
                 event.set(FieldRole.INPUT.field(), output);
             } else if (!isTransaction) {
                 event.set(JepsenEvent.ANSWER, output);
@@ -335,7 +335,7 @@ final class EventFields {
                 "invoke invocation call start begin request",
                 "ok return complete completed finish end response success succeeded",
                 "fail failed failure",
-                "info unknown timeout")) {
+                "info unknown timeout open")) {
             List<String> all = List.of(words.split(" ", -1));
             all.forEach(word -> types.put(word, new Keyword(all.get(0))));
         }
