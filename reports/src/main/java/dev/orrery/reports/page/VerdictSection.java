@@ -10,6 +10,7 @@ import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.OverlapNotice;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -19,13 +20,14 @@ import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Head of the page: the verdict in plain words, the commands that reproduce the run, and six key figures. */
 final class VerdictSection {
     /** A command whose options {@code shrink} and {@code explain} accept too: scenario, seed, values and scheduler. */
-    private static final Pattern RUN_OF_A_SEED = Pattern.compile("orrery run \\S+ --seed 0x\\p{XDigit}+"
-            + "( --(set|scheduler|depth|events|window)[= ]('[^']*'|[^\\s']+))*");
+    private static final Pattern RUN_OF_A_SEED = Pattern.compile("orrery run( \\S+ --seed 0x\\p{XDigit}+"
+            + "( --(set|scheduler|depth|events|window)[= ]('[^']*'|[^\\s']+))*)");
 
     /** The maximum number of outages that are listed; the timeline shows all. */
     private static final int MAX_OUTAGES = 3;
@@ -66,8 +68,8 @@ final class VerdictSection {
         RunCaveats.ofStaleReads(result).ifPresent(caveat -> because(page, "Warning: " + caveat + "."));
         RunCaveats.ofFinalOutage(result, Long.MAX_VALUE).ifPresent(caveat -> because(page, "Warning: " + caveat + "."));
         result.atOnce().stream()
-                .map(RunWording::overlap)
-                .forEach(each -> because(page, "With " + each.getKey() + ", " + each.getValue() + "."));
+                .map(OverlapNotice::new)
+                .forEach(each -> because(page, "With " + each.label() + ", " + each.description() + "."));
         if (!result.capacity().remark().isEmpty()) {
             because(page, "Load: " + result.capacity().remark() + ".");
         }
@@ -99,10 +101,10 @@ final class VerdictSection {
         }
         page.line().open("div", "class", "reproduce");
         command(page, "Reproduce", "reproduce", run.reproduce());
-        if (result.outcome().verdict() == Verdict.FAIL
-                && RUN_OF_A_SEED.matcher(run.reproduce()).matches()) {
-            command(page, "Shrink", "shrink", run.reproduce().replaceFirst(" run ", " shrink "));
-            command(page, "Explain", "explain", run.reproduce().replaceFirst(" run ", " explain "));
+        Matcher seeded = RUN_OF_A_SEED.matcher(run.reproduce());
+        if (result.outcome().verdict() == Verdict.FAIL && seeded.matches()) {
+            command(page, "Shrink", "shrink", "orrery shrink" + seeded.group(1));
+            command(page, "Explain", "explain", "orrery explain" + seeded.group(1));
         }
         page.close();
         tiles(page, result);

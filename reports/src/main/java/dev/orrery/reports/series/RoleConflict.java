@@ -2,6 +2,7 @@ package dev.orrery.reports.series;
 
 import dev.orrery.scenarios.result.Lane;
 import dev.orrery.scenarios.result.Lane.Segment;
+import dev.orrery.scenarios.result.OverlapNotice;
 import dev.orrery.scenarios.result.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ public record RoleConflict(long from, long until, int one, int other, String rol
     public static List<RoleConflict> of(List<Lane> lanes, RunResult result) {
         return Stream.of(HOLDER, "leader", "primary")
                 .filter(role -> role.equals(HOLDER)
-                        || result.atOnce().stream().anyMatch(notice -> notice.contains(RunResult.AT_ONCE + role)))
+                        || result.atOnce().stream().anyMatch(notice -> new OverlapNotice(notice).isAbout(role)))
                 .flatMap(role -> of(lanes, role).stream())
                 .toList();
     }

@@ -8,22 +8,19 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneFigures;
+import dev.orrery.scenarios.run.ExitReasons;
+import dev.orrery.sim.check.NoGuarantee;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load.Closed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** The reasons why a run that passed shows less than it seems to. */
 public final class RunCaveats {
     /** The duration from which an outage at the end of a run gets a warning, whatever the timeout. */
     private static final long MIN_FINAL_OUTAGE_NANOS = 1_000_000_000;
-
-    /** Matches the notice about exits, unless each program only finished once. */
-    private static final Pattern CRASH =
-            Pattern.compile(" exited at \\S+ with status [1-9]|; before that, it had exited");
 
     private RunCaveats() {}
 
@@ -45,7 +42,7 @@ public final class RunCaveats {
         }
         if (result.outcome().verdict() == Verdict.PASS && scenario.system().isNative()) {
             result.notices().stream()
-                    .filter(notice -> CRASH.matcher(notice).find())
+                    .filter(ExitReasons::reportsCrash)
                     .forEach(notice -> warnings.add("a program crashed after a fault: " + notice));
         }
         ofStaleReads(result).ifPresent(warnings::add);
@@ -118,6 +115,6 @@ public final class RunCaveats {
 
     /** Returns whether a check counted violations instead of failing, because the system's options allow them. */
     public static boolean onlyMeasures(CheckVerdict check) {
-        return check.message().startsWith("not guaranteed");
+        return NoGuarantee.isStatedIn(check.message());
     }
 }

@@ -104,13 +104,6 @@ public final class RunWording {
                 + (outage.end().isEmpty() ? "" : "; ended " + outage.end());
     }
 
-    /** Returns the label and the description for a notice about nodes that had an exclusive role at the same time. */
-    public static Map.Entry<String, String> overlap(String notice) {
-        return Map.entry(
-                notice.contains(RunResult.AT_ONCE + "holder") ? "two holders" : "two leaders",
-                notice.replaceFirst("(both |all )?called themselves \\w+", "overlapped"));
-    }
-
     /** Returns the number of attempts, and how many were retries. */
     public static String attempts(AttemptFigures attempts) {
         int worst = attempts.worstWindow();

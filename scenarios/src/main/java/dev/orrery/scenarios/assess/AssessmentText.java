@@ -3,6 +3,7 @@ package dev.orrery.scenarios.assess;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.assess.Mitigation.Effect;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -116,9 +117,10 @@ public record AssessmentText(Assessment assessment) {
 
     /** Returns a clause such as {@code if the leader loses power}. */
     public String when(Finding finding) {
-        String name = finding.mode().name();
-        return (finding.equals(assessment.baseline()) ? "in the " : name.contains(" the load") ? "with " : "if ")
-                + name;
+        Subject subject = finding.mode().subject();
+        String word = subject == null || subject.scenario().faults().hasFaults() ? "if " : "with ";
+        return (finding.equals(assessment.baseline()) ? "in the " : word)
+                + finding.mode().name();
     }
 
     /** Returns the words after the verdict. */

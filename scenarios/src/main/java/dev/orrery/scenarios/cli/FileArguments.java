@@ -29,11 +29,11 @@ final class FileArguments {
     static Invocation invocation(ParseResult parsed) {
         boolean quiet = parsed.asCommandLineList().stream()
                 .anyMatch(command -> command.getParseResult().hasMatchedOption("--quiet"));
-        return new Invocation(inputs(parsed), message -> {
-            if (!quiet || !message.startsWith("note:")) {
-                Terminal.printFitted(message, parsed.commandSpec().commandLine().getErr());
-            }
-        });
+        return new Invocation(
+                inputs(parsed),
+                quiet,
+                message -> Terminal.printFitted(
+                        message, parsed.commandSpec().commandLine().getErr()));
     }
 
     /** Returns the files that a command line may specify as inputs. */

@@ -278,7 +278,7 @@ public final class PlacementChooser {
                 hashTag);
         return new Choice(
                 algorithm,
-                size == null ? settings.description() : settings.description().replace(")", ", size " + size + ")"),
+                settings.description(size),
                 settings.place(group.servers(algorithm), size),
                 settings,
                 settings.key().field() == null ? field : settings.key().field());

@@ -118,15 +118,11 @@ public final class HistorySource {
                     text.text().substring(file.begin()),
                     wrong.line(),
                     wrong.column(),
-                    text.text().contains("invoke") ? wrong.what() : withAdvice(wrong.what()));
+                    advice.isEmpty() || text.text().contains("invoke")
+                            ? wrong.what()
+                            : "found no requests with a time and a duration" + advice + ". If it is a history, "
+                                    + wrong.what());
         }
-    }
-
-    /** Adds the advice for request logs. It comes first if the file is not even a list of events. */
-    private String withAdvice(String problem) {
-        return advice.isEmpty() || !problem.contains(":type")
-                ? problem + advice
-                : "found no requests with a time and a duration" + advice + ". If it is a history, " + problem;
     }
 
     /** Returns whether the argument is a file with a history, not a run or a scenario. */

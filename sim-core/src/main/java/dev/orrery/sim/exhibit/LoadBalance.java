@@ -136,6 +136,12 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                 .max(Comparator.comparing(Peak::ratio));
     }
 
+    /** Returns the name of a change, marked for {@link #caveat} if it is incomplete. */
+    @API(status = API.Status.INTERNAL)
+    public static String changeName(String name, boolean isIncomplete) {
+        return isIncomplete ? name + INCOMPLETE : name;
+    }
+
     /** Returns a warning if a transfer is incomplete, or if too few keys are stored for their distribution to be meaningful. */
     public Optional<String> caveat() {
         if (changes.stream().anyMatch(change -> change.name().endsWith(INCOMPLETE))) {

@@ -182,6 +182,6 @@ public interface Host {
 
     /** Reports a line of output from this process. It is recorded as an event, and the digest covers its text. */
     default void print(String line) {
-        note("prints \"" + line + "\"");
+        note(PrintedLine.event(line));
     }
 }

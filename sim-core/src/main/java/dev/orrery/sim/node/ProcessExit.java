@@ -14,7 +14,9 @@ import org.apiguardian.api.API;
  */
 @API(status = EXPERIMENTAL, since = "0.3.0")
 public record ProcessExit(NodeId node, long at, String reason) {
-    private static final Pattern OF_A_PROGRAM = Pattern.compile("with status (-?\\d{1,10})(, by design)?");
+    private static final String STATUS = "with status ";
+    private static final String BY_DESIGN = ", by design";
+    private static final Pattern OF_A_PROGRAM = Pattern.compile("^" + STATUS + "(-?\\d{1,10})(" + BY_DESIGN + ")?");
 
     /**
      * Returns the reason for a hosted program's exit.
@@ -23,12 +25,18 @@ public record ProcessExit(NodeId node, long at, String reason) {
      */
     @API(status = API.Status.INTERNAL)
     public static String reason(int status, boolean isByDesign, String lastLines) {
-        return "with status " + status + (isByDesign ? ", by design" : "") + lastLines;
+        return STATUS + status + (isByDesign ? BY_DESIGN : "") + lastLines;
     }
 
     /** Returns a hosted program's exit status, which is 128 plus the signal if a signal ended it; 0 for other processes. */
     @API(status = API.Status.INTERNAL)
     public int status() {
+        return statusIn(reason);
+    }
+
+    /** Returns the {@link #status} in a reason. */
+    @API(status = API.Status.INTERNAL)
+    public static int statusIn(String reason) {
         Matcher program = OF_A_PROGRAM.matcher(reason);
         return program.lookingAt() ? (int) Long.parseLong(program.group(1)) : 0;
     }
@@ -38,5 +46,11 @@ public record ProcessExit(NodeId node, long at, String reason) {
     public boolean isByDesign() {
         Matcher program = OF_A_PROGRAM.matcher(reason);
         return program.lookingAt() && program.group(2) != null;
+    }
+
+    /** Returns the rest of the reason after the status. */
+    @API(status = API.Status.INTERNAL)
+    public String lastLines() {
+        return OF_A_PROGRAM.matcher(reason).replaceFirst("");
     }
 }

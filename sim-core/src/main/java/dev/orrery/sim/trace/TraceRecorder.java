@@ -4,6 +4,7 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.PrintedLine;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.StatePanel;
 import java.util.Arrays;
@@ -215,7 +216,7 @@ public final class TraceRecorder implements History.Listener {
     record Note(String event, String field) {
         /** Returns whether it is a line that an ordinary program has printed. */
         boolean isOutput() {
-            return event.startsWith("prints \"");
+            return PrintedLine.matches(event);
         }
     }
 

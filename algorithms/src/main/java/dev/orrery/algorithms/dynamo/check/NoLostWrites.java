@@ -5,6 +5,7 @@ import dev.orrery.algorithms.dynamo.client.ClientOperation;
 import dev.orrery.algorithms.dynamo.version.Siblings;
 import dev.orrery.algorithms.dynamo.version.Siblings.Version;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.NoGuarantee;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -75,12 +76,10 @@ final class NoLostWrites extends ClientInvariant {
             return found;
         }
         return Staleness.expected(options()) == 0
-                ? String.format(
-                        Locale.ROOT,
-                        "not guaranteed by sloppy quorums: %.2f %% of %s missed one",
-                        100.0 * stale / reads,
-                        found)
-                : "not guaranteed, since R + W <= N: " + staleness.words(options());
+                ? NoGuarantee.evidence(
+                        " by sloppy quorums",
+                        String.format(Locale.ROOT, "%.2f %% of %s missed one", 100.0 * stale / reads, found))
+                : NoGuarantee.evidence(", since R + W <= N", staleness.words(options()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.dynamo.check;
 
 import dev.orrery.algorithms.dynamo.client.ClientOperation;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.NoGuarantee;
 import dev.orrery.sim.node.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,8 @@ final class NoResurrection extends ClientInvariant {
         String found = Counted.of(values, "value") + " read";
         return quorumsOverlap()
                 ? found
-                : "not guaranteed by these quorums: " + found + ", " + reappeared + " of them after their replacement";
+                : NoGuarantee.evidence(
+                        " by these quorums", found + ", " + reappeared + " of them after their replacement");
     }
 
     @Override

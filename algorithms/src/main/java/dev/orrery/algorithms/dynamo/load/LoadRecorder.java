@@ -244,7 +244,7 @@ public final class LoadRecorder implements Observer {
                 requests.servers(ownership, keys),
                 changes.stream()
                         .map(change -> new LoadBalance.Change(
-                                change.name + (isIncomplete(change) ? LoadBalance.INCOMPLETE : ""),
+                                LoadBalance.changeName(change.name, isIncomplete(change)),
                                 change.replicas,
                                 change.moved,
                                 change.minimum))

@@ -113,14 +113,14 @@ public record BalancerSettings(
     }
 
     /** Returns a short description, such as {@code twemproxy (ketama, fnv1a_64)}. */
-    public String description() {
+    public String description(@Nullable Integer size) {
         String details = switch (product) {
             case NGINX -> method.equals(CONSISTENT) ? "hash consistent" : method.replace("plain", "plain hash");
             case HAPROXY -> method + ", " + haproxyFunction();
             case TWEMPROXY -> method + ", " + hash + (hashTag.isEmpty() ? "" : ", hash tag " + hashTag);
             default -> method;
         };
-        return product + " (" + details + ")";
+        return product + " (" + details + (size == null ? "" : ", size " + size) + ")";
     }
 
     /**

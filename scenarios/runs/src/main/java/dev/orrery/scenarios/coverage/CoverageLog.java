@@ -10,6 +10,7 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.PrintedLine;
 import dev.orrery.sim.random.Probability;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ public final class CoverageLog implements Observer {
     @Override
     public void note(NodeId node, String event, String field, long value, long at) {
         // The lines of a program's log are not kinds of events: nearly each differs from all others.
-        if (!event.startsWith("prints \"")) {
+        if (!PrintedLine.matches(event)) {
             events.add(new Report(node, event, at));
         }
     }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.diff;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -21,6 +22,7 @@ import java.util.Map;
  * The parts of a run that are compared.
  *
  * @param checks the verdict and the message of each check and threshold, by its name
+ * @param verdicts the checks without their messages. A check that was not exercised has passed, as before 0.3.0
  * @param faults the description of each executed fault, by its id
  * @param latency the latency of each kind of operation, by its name
  * @param events the traced events
@@ -28,11 +30,11 @@ import java.util.Map;
  */
 public record ComparedRun(
         Map<String, String> checks,
+        Map<String, String> verdicts,
         Map<String, String> faults,
         Map<String, Latency> latency,
         List<ComparedEvent> events,
         String version) {
-    private static final String NOT_EXERCISED = "not exercised: ";
 
     /** The median and the 99th percentile of a latency, in nanoseconds. */
     public record Latency(long p50, long p99) {}
@@ -64,18 +66,15 @@ public record ComparedRun(
     public ComparedRun withStored(String difference) {
         Map<String, String> all = new LinkedHashMap<>(checks);
         all.put("stored run, where it differs from its rerun", difference);
-        return new ComparedRun(all, faults, latency, events, version);
+        return new ComparedRun(all, verdicts, faults, latency, events, version);
     }
 
     /** Returns this run with only the verdicts of its checks, for a comparison with another version, whose messages may be worded differently. */
     public ComparedRun withoutMessages() {
-        Map<String, String> verdicts = new LinkedHashMap<>(checks);
-        // Only thresholds have a space in their name. Versions before 0.3.0 report a check that was not exercised as
-        // passed.
-        verdicts.replaceAll((name, text) -> name.contains(" ")
-                ? text
-                : text.startsWith(NOT_EXERCISED) ? Verdict.PASS.word() : text.split(": ", 2)[0]);
+        Map<String, String> all = new LinkedHashMap<>(checks);
+        all.putAll(verdicts);
         return new ComparedRun(
+                all,
                 verdicts,
                 faults,
                 latency,
@@ -92,6 +91,7 @@ public record ComparedRun(
     public ComparedRun withoutState() {
         return new ComparedRun(
                 checks,
+                verdicts,
                 faults,
                 latency,
                 events.stream().filter(event -> !event.isState()).toList(),
@@ -110,12 +110,13 @@ public record ComparedRun(
 
     private static ComparedRun of(RunResult result, List<ComparedEvent> events) {
         Map<String, String> checks = new LinkedHashMap<>();
-        result.checks()
-                .forEach(check -> checks.put(
-                        check.name(),
-                        check.notExercised() == null
-                                ? check.verdict().word() + ": " + check.message()
-                                : NOT_EXERCISED + check.notExercised()));
+        Map<String, String> verdicts = new LinkedHashMap<>();
+        for (CheckVerdict check : result.checks()) {
+            String reason = check.notExercised();
+            String verdict = (reason == null ? check.verdict() : Verdict.PASS).word();
+            verdicts.put(check.name(), verdict);
+            checks.put(check.name(), reason == null ? verdict + ": " + check.message() : "not exercised: " + reason);
+        }
         result.thresholds()
                 .forEach(threshold -> checks.put(
                         threshold.name() + " " + threshold.limit(),
@@ -124,6 +125,7 @@ public record ComparedRun(
         result.plan().steps().forEach(fault -> faults.put(fault.id(), fault.what()));
         Map<String, Latency> latency = new LinkedHashMap<>();
         result.requests().latency().forEach(each -> latency.put(each.f(), new Latency(each.p50(), each.p99())));
-        return new ComparedRun(checks, faults, latency, events, result.source().version());
+        return new ComparedRun(
+                checks, verdicts, faults, latency, events, result.source().version());
     }
 }

@@ -14,11 +14,13 @@ public final class Invocation {
     private static final ThreadLocal<@Nullable Invocation> CURRENT = new ThreadLocal<>();
 
     private final List<Path> inputs;
+    private final boolean isQuiet;
     private final Consumer<String> messages;
     private final Set<String> reported = new HashSet<>();
 
     /** Creates an invocation with the input files from its command line. */
-    public Invocation(List<Path> inputs, Consumer<String> messages) {
+    public Invocation(List<Path> inputs, boolean isQuiet, Consumer<String> messages) {
+        this.isQuiet = isQuiet;
         this.inputs = new ArrayList<>(inputs);
         this.messages = messages;
     }
@@ -60,5 +62,13 @@ public final class Invocation {
             current.messages.accept(message);
         }
         return current != null;
+    }
+
+    /** Shows a note, unless the command is quiet. */
+    public static void note(String text) {
+        Invocation current = CURRENT.get();
+        if (current != null && !current.isQuiet) {
+            report("note: " + text);
+        }
     }
 }

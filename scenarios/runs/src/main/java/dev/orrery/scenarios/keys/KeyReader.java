@@ -220,7 +220,7 @@ public final class KeyReader {
 
     /** Returns whether the file is a list with LF line endings that needed no decoding, so that there is nothing to report. */
     public boolean isPlainList() {
-        return description().equals(new PlainList(true).description());
+        return steps.isEmpty() && source instanceof LineKeys keys && keys.format() instanceof PlainList;
     }
 
     /** Returns what was detected, such as {@code access log, key: url (gzip)}. */

@@ -158,7 +158,7 @@ public record RunResult(
 
     /** Returns the notices about several nodes that had an exclusive role, such as leader, at the same time. */
     public List<String> atOnce() {
-        return notices.stream().filter(notice -> notice.contains(AT_ONCE)).toList();
+        return notices.stream().filter(OverlapNotice::matches).toList();
     }
 
     /**

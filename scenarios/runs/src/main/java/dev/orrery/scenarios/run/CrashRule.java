@@ -51,7 +51,7 @@ final class CrashRule {
 
         /** Describes the crash, with the program's last lines. */
         String describeWithOutput() {
-            return describe() + exit.reason().replaceFirst("[^;]*", "");
+            return describe() + exit.lastLines();
         }
     }
 

@@ -8,6 +8,7 @@ import dev.orrery.sim.Observer;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.PrintedLine;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.service.ServiceHost;
 import java.util.ArrayList;
@@ -39,7 +40,6 @@ public final class NodeLog implements Observer {
     private static final long LAST_WORDS_NANOS = 1_000_000_000;
 
     private static final Pattern WRITTEN = Pattern.compile(" *(\\d{1,9})\\.(\\d{3})s (\\S+)(.*)");
-    private static final String PRINTS = "prints \"";
 
     /**
      * A line of the log.
@@ -65,8 +65,8 @@ public final class NodeLog implements Observer {
 
     @Override
     public void note(NodeId node, String event, String field, long value, long at) {
-        if (event.startsWith(PRINTS)) {
-            lines.add(new Line(at, node.name(), event.substring(PRINTS.length(), event.length() - 1)));
+        if (PrintedLine.matches(event)) {
+            lines.add(new Line(at, node.name(), PrintedLine.text(event)));
         }
     }
 

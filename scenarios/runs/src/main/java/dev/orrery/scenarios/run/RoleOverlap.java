@@ -1,10 +1,8 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.OverlapNotice;
 import dev.orrery.sim.Observer;
-import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,10 +98,7 @@ final class RoleOverlap implements Observer {
         return overlaps.stream()
                 .filter(overlap -> longest >= NOTICED_NANOS && overlap.within(0, end) == longest)
                 .findFirst()
-                .map(overlap -> (overlap.nodes().size() == 2 ? "" : "at least two of ")
-                        + OperationText.list(List.copyOf(overlap.nodes()))
-                        + (overlap.nodes().size() == 2 ? " both" : "")
-                        + RunResult.AT_ONCE + overlap.role() + " for " + Durations.brief(longest) + ", starting at "
-                        + Durations.brief(overlap.from()));
+                .map(overlap -> OverlapNotice.of(List.copyOf(overlap.nodes()), overlap.role(), overlap.from(), longest))
+                .map(OverlapNotice::text);
     }
 }

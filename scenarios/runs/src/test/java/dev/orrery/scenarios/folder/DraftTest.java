@@ -138,7 +138,7 @@ final class DraftTest {
     @Test
     void exportDoesNotReplaceAFileOfARun() throws Exception {
         result(OutputKind.RUN, "run", "history.edn");
-        new Invocation(List.of(directory), message -> {}).run(() -> {
+        new Invocation(List.of(directory), /* isQuiet= */ false, message -> {}).run(() -> {
             assertThrows(
                     FolderException.class,
                     () -> OutputFile.write(directory.resolve("history.edn"), OutputKind.EXPORT, "export"));
@@ -204,7 +204,7 @@ final class DraftTest {
     void earlierResultIsNotReplacedWhileItIsReadThroughALink() throws Exception {
         result(OutputKind.BALANCE, "old", "a");
         Path link = RunFolderTest.linkOrSkip(directory.resolve("link"), directory.resolve("a"));
-        new Invocation(List.of(link), message -> {}).run(() -> {
+        new Invocation(List.of(link), /* isQuiet= */ false, message -> {}).run(() -> {
             assertThrows(FolderException.class, () -> result(OutputKind.BALANCE, "new", "a"));
             return 0;
         });

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.OverlapNotice;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
@@ -249,7 +250,7 @@ final class MetricSummary {
             }
             addFigure("faults", String.join(", ", counts));
         }
-        result.atOnce().stream().map(RunWording::overlap).forEach(each -> addFigure(each.getKey(), each.getValue()));
+        result.atOnce().stream().map(OverlapNotice::new).forEach(each -> addFigure(each.label(), each.description()));
         addSome("not fired", plan.skipped());
         if (!result.hasServices()) {
             addSome("held back", plan.heldBack());

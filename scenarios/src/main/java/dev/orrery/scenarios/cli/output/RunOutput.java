@@ -64,7 +64,7 @@ public record RunOutput(CommandOutput output) {
         if (output.verbose()
                 || (!output.quiet() && subject.scenario().system().program().isPresent())) {
             result.notices().stream()
-                    .filter(notice -> output.verbose() || !notice.startsWith("thresholds"))
+                    .filter(notice -> output.verbose() || !notice.equals(RunResult.THRESHOLDS_SKIPPED))
                     .forEach(notice -> output.printField("note", notice));
         }
         output.print(output.symbols().warnings(RunCaveats.warnings(subject.scenario(), result)));

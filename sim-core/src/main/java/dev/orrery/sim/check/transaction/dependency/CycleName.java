@@ -1,36 +1,37 @@
 package dev.orrery.sim.check.transaction.dependency;
 
 import dev.orrery.sim.check.transaction.isolation.Anomaly;
-import java.util.List;
-import java.util.Optional;
+import java.util.Locale;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The common names of cycles, such as "write skew", as opposed to Adya's codes (Berenson and others, A Critique of ANSI SQL
  * Isolation Levels, SIGMOD 1995; Cerone, Bernardi and Gotsman, CONCUR 2015, for the long fork).
  */
-public final class CycleName {
+public enum CycleName {
+    DIRTY_WRITE_OR_READ_SKEW,
+    DIRTY_WRITE,
+    CIRCULAR_INFORMATION_FLOW,
+    READ_SKEW,
+    LOST_UPDATE,
+    WRITE_SKEW,
+    STALE_READ,
+    LONG_FORK;
 
-    private static final List<String> ALL = List.of(
-            "dirty write or read skew",
-            "dirty write",
-            "circular information flow",
-            "read skew",
-            "lost update",
-            "write skew",
-            "stale read",
-            "long fork");
-
-    private CycleName() {}
+    private String text() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
 
     /**
      * Adds the name of an anomaly to a sentence: {@code write skew (G2-item): …}. The common name is the one that the sentence begins
      * with, or else that of the anomaly.
      */
     public static String withCode(Anomaly anomaly, String sentence) {
-        return ALL.stream()
+        return Stream.of(values())
+                .map(CycleName::text)
                 .filter(name -> sentence.startsWith(name + ": "))
                 .findFirst()
                 .map(name -> name + " (" + anomaly.text() + ")" + sentence.substring(name.length()))
@@ -41,11 +42,11 @@ public final class CycleName {
     }
 
     /**
-     * Returns the common name of a cycle; empty if its shape has none.
+     * Starts a sentence about a cycle with its common name, if its shape has one.
      *
      * @param keyOf the key of a data dependency, by the evidence of its edge
      */
-    public static Optional<String> of(Cycle cycle, IntUnaryOperator keyOf) {
+    public static String withName(Cycle cycle, IntUnaryOperator keyOf, String sentence) {
         boolean oneKey = cycle.steps().stream()
                         .mapToInt(Cycle.Step::evidence)
                         .map(keyOf)
@@ -55,20 +56,21 @@ public final class CycleName {
         boolean oneWitness =
                 cycle.steps().stream().map(Cycle.Step::witness).distinct().count() == 1;
         String shape = cycle.steps().stream().map(CycleName::letter).collect(Collectors.joining());
-        return Optional.ofNullable(name(shape, oneKey, oneWitness));
+        CycleName name = ofShape(shape, oneKey, oneWitness);
+        return name == null ? sentence : name.text() + ": " + sentence;
     }
 
-    private static @Nullable String name(String shape, boolean oneKey, boolean oneWitness) {
+    private static @Nullable CycleName ofShape(String shape, boolean oneKey, boolean oneWitness) {
         return switch (shape) {
-            case "ww" -> "dirty write";
+            case "ww" -> DIRTY_WRITE;
             // One reader saw a value of each writer: the values were mixed either by the writes or by the reads.
-            case "WW" -> oneWitness ? "dirty write or read skew" : null;
-            case "rr" -> "circular information flow";
-            case "ra", "ar" -> oneKey ? null : "read skew";
-            case "wa", "aw" -> oneKey ? "lost update" : null;
-            case "aa" -> oneKey ? "lost update" : "write skew";
-            case "oa", "ao", "oA", "Ao" -> "stale read";
-            case "rara", "arar" -> "long fork";
+            case "WW" -> oneWitness ? DIRTY_WRITE_OR_READ_SKEW : null;
+            case "rr" -> CIRCULAR_INFORMATION_FLOW;
+            case "ra", "ar" -> oneKey ? null : READ_SKEW;
+            case "wa", "aw" -> oneKey ? LOST_UPDATE : null;
+            case "aa" -> oneKey ? LOST_UPDATE : WRITE_SKEW;
+            case "oa", "ao", "oA", "Ao" -> STALE_READ;
+            case "rara", "arar" -> LONG_FORK;
             default -> null;
         };
     }

@@ -84,8 +84,7 @@ public final class CycleAnomalies {
                 lines.add("  " + introduce(name, step.from()));
             }
         }
-        String known = CycleName.of(cycle, log::keyOf).map(name -> name + ": ").orElse("");
-        lines.add(0, known + summarize(cycle));
+        lines.add(0, CycleName.withName(cycle, log::keyOf, summarize(cycle)));
         witnesses(cycle).filter(witness -> !names.containsKey(witness)).forEach(witness -> {
             String name = "T" + (names.size() + 1);
             names.put(witness, name);
