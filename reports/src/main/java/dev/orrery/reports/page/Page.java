@@ -44,7 +44,7 @@ public final class Page {
         }
         GoalsSection.write(page, run);
         TimelineSection.write(page, run);
-        if (!run.result().hasServices()) {
+        if (run.result().hasLoad()) {
             LoadSection.write(page, run);
         }
         BreakdownSection.write(page, run.result());

@@ -206,7 +206,7 @@ final class VerdictSection {
                 "steps",
                 Format.count(result.extent().events()),
                 result.system().name() + ", " + nodes(result));
-        if (!result.hasServices()) {
+        if (result.hasLoad()) {
             tile(
                     page,
                     requests.isComplete() ? "requests due" : "requests sent",

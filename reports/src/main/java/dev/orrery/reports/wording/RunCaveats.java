@@ -29,9 +29,8 @@ public final class RunCaveats {
         List<String> warnings = new ArrayList<>();
         result.plan().caveats().forEach(warning -> warnings.add(warning.text()));
         boolean countsRequests = scenario.thresholds().stream()
-                .anyMatch(threshold -> threshold.measure() == Measure.PERCENTILE
-                        || threshold.measure() == Measure.MEAN
-                        || threshold.measure().isShare());
+                .map(threshold -> threshold.measure())
+                .anyMatch(measure -> measure.isShare() || (measure.isLatency() && !measure.isLongest()));
         if (countsRequests
                 && result.outcome().verdict() == Verdict.PASS
                 && !result.outages().isEmpty()

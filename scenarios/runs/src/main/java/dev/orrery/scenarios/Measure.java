@@ -387,6 +387,12 @@ public enum Measure {
         return source == Source.LATENCIES;
     }
 
+    /** Returns whether this is the longest of some durations, which can only grow during a run. */
+    @API(status = API.Status.INTERNAL)
+    public boolean isLongest() {
+        return isLatency() ? this == MAX : unit == Unit.NANOSECONDS;
+    }
+
     /** Returns whether this is a percentage of the requests. */
     public boolean isShare() {
         return source == Source.OUTCOMES;

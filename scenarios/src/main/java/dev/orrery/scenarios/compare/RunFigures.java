@@ -98,7 +98,7 @@ record RunFigures(
     private static Map<Metric, Kind> compared(FinishedRun run, RunMetrics metrics, NoteCounter notes) {
         Map<Metric, Kind> all = new LinkedHashMap<>();
         for (Measure measure : Measure.LIMITED) {
-            if (!run.result().hasServices() && metrics.unmetNeed(measure).isEmpty()) {
+            if (run.result().hasLoad() && metrics.unmetNeed(measure).isEmpty()) {
                 Metric.usual(measure, ALL_OPERATIONS, Part.WHOLE).forEach(metric -> all.put(metric, Kind.WHOLE_RUN));
             }
         }

@@ -305,4 +305,12 @@ public record RunResult(
     public boolean hasServices() {
         return system.name().equals(ServiceSystem.NAME) && system.clients().isEmpty();
     }
+
+    /** Returns whether the run had clients or requests to measure. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasLoad() {
+        return !system.clients().isEmpty()
+                || operations.all() > 0
+                || requests.counts().due() > 0;
+    }
 }

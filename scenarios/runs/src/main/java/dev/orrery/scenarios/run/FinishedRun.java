@@ -96,9 +96,8 @@ public final class FinishedRun {
     /** Returns whether the scenario has faults, but the run tested none of them. */
     @API(status = API.Status.INTERNAL)
     public boolean isUntested() {
-        boolean missedThem = result.hasServices()
-                && result.checks().stream()
-                        .anyMatch(check -> check.name().equals(ServiceVerdicts.TEST) && check.notExercised() != null);
+        boolean missedThem = result.checks().stream()
+                .anyMatch(check -> check.name().equals(ServiceVerdicts.TEST) && check.notExercised() != null);
         return scenario.faults().hasFaults() && (missedThem || effectiveFaults().isEmpty());
     }
 

@@ -1,8 +1,6 @@
 package dev.orrery.scenarios.shrink;
 
-import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
-import java.util.List;
 
 /**
  * Shortens the run: to the violation if that ends it, or by binary search if the failure is only detected at the end of
@@ -12,10 +10,6 @@ final class ShorterRun implements Reduction {
     /** The minimum duration, in nanoseconds: a run cannot have the duration 0. */
     private static final long MIN_DURATION = 1_000_000;
 
-    /** The metrics that only grow during a run. A rate or percentile of a shorter run could miss its limit even in a fixed system. */
-    private static final List<Measure> MAXIMA = List.of(
-            Measure.MAX, Measure.UNAVAILABLE, Measure.TAKEOVER, Measure.SEVERAL_LEADERS, Measure.SEVERAL_HOLDERS);
-
     @Override
     public String dimension() {
         return "duration";
@@ -23,9 +17,11 @@ final class ShorterRun implements Reduction {
 
     @Override
     public Scenario reduce(Scenario scenario, Oracle oracle) {
+        // A rate or percentile of a shorter run could miss its limit even in a fixed system.
         boolean needsWholeRun = scenario.thresholds().stream()
                 .filter(threshold -> threshold.label().equals(oracle.wanted().check()))
-                .anyMatch(threshold -> !threshold.isUpperLimit() || !MAXIMA.contains(threshold.measure()));
+                .anyMatch(threshold ->
+                        !threshold.isUpperLimit() || !threshold.measure().isLongest());
         if (needsWholeRun) {
             return scenario;
         }

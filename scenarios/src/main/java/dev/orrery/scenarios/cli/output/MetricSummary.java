@@ -65,8 +65,12 @@ final class MetricSummary {
         }
         summary.addOutages();
         summary.lines.addAll(LockSummary.lines(result));
-        if (!result.hasServices()) {
+        if (result.hasLoad()) {
             summary.addFigures();
+        }
+        if (!result.goals().isEmpty()) {
+            summary.addFigure(
+                    "goals", result.goals().stream().map(MetricSummary::goal).collect(Collectors.joining(", ")));
         }
         summary.addBalance();
         summary.addCapacity();
@@ -127,9 +131,6 @@ final class MetricSummary {
         AttemptFigures attempts = result.attempts();
         if (attempts.retryPercent() >= MIN_RETRY_PERCENT) {
             addFigure("attempts", RunWording.attempts(attempts));
-        }
-        if (!result.goals().isEmpty()) {
-            addFigure("goals", result.goals().stream().map(MetricSummary::goal).collect(Collectors.joining(", ")));
         }
     }
 
