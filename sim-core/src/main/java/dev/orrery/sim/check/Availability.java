@@ -22,7 +22,6 @@ public final class Availability implements HistoryCheck {
     private final long endedAt;
     private final StallReason reason;
     private final List<Request> requests;
-    private long exceededAt;
 
     /**
      * Creates the check of one run.
@@ -109,13 +108,7 @@ public final class Availability implements HistoryCheck {
                         + allowed());
     }
 
-    /** Returns the virtual time in nanoseconds at which the outage reached its limit. Call this after the check has failed. */
-    public long exceededAt() {
-        return exceededAt;
-    }
-
     private CheckResult stalled(String what, Outage outage, String ending, List<Integer> operations) {
-        exceededAt = outage.from() + convergeWithin;
         String why = reason.between(outage.from(), outage.to());
         return CheckResult.fail(
                 NAME,

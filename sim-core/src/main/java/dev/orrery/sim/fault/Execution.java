@@ -186,9 +186,7 @@ final class Execution {
         PlannedFault planned =
                 new PlannedFault(occurrence.fault, new Timing.At(occurrence.at - context.origin), length);
         long until = occurrence.until == Occurrence.OPEN ? ExecutedFault.NEVER : occurrence.until;
-        // A heal also restarts a node that was killed without a restart.
-        String what = until == ExecutedFault.NEVER ? occurrence.what : occurrence.what.replace(" for good", "");
-        return new ExecutedFault(occurrence.id(), planned, occurrence.at, until, occurrence.nodes, what);
+        return new ExecutedFault(occurrence.id(), planned, occurrence.at, until, occurrence.nodes, occurrence.what);
     }
 
     /** Returns the faults that matched no node and the commands that no server acted on, for people. */

@@ -86,7 +86,11 @@ public final class NodeLog implements Observer {
         List<Line> all = new ArrayList<>();
         for (ExecutedFault fault : faults) {
             String name = fault.id() + " " + fault.planned().fault().kind();
-            all.add(new Line(fault.at(), FAULT, name + ": " + fault.what()));
+            // A heal also restarts a node that was killed without a restart.
+            String what = fault.until() == ExecutedFault.NEVER
+                    ? fault.what()
+                    : fault.what().replace(" for good", "");
+            all.add(new Line(fault.at(), FAULT, name + ": " + what));
             if (fault.until() > fault.at()) {
                 all.add(new Line(fault.until(), FAULT, name + " ends"));
             }

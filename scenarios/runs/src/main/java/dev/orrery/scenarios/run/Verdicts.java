@@ -7,7 +7,6 @@ import dev.orrery.sim.BrokenInvariant;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.Violation;
-import dev.orrery.sim.check.Availability;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.HistoryCheck;
@@ -121,7 +120,7 @@ final class Verdicts {
                 Verdict.of(found.outcome()),
                 message,
                 event,
-                at(check, found),
+                at(found),
                 found.operations(),
                 found.certificate(),
                 found.notExercised());
@@ -134,8 +133,7 @@ final class Verdicts {
                     message,
                     found.operations(),
                     step == null ? simulation.digest().events() : step);
-            // No step shows that an outage has become too long.
-            return check instanceof Availability ? verdict : verdict.inStep(step);
+            return verdict.inStep(step);
         }
         return verdict;
     }
@@ -177,12 +175,10 @@ final class Verdicts {
         return new CheckVerdict(name, Verdict.INCONCLUSIVE, why, null, null, List.of());
     }
 
-    /** Returns the time at which an outage became too long, or the first operation to blame completed; if it never did, at which it began. */
-    private @Nullable Long at(HistoryCheck check, CheckResult found) {
+    /** Returns the time at which the first operation to blame completed; if it never did, the time at which it began. */
+    private @Nullable Long at(CheckResult found) {
         if (found.outcome() != CheckResult.Outcome.FAIL || found.operations().isEmpty()) {
             return null;
-        } else if (check instanceof Availability availability) {
-            return availability.exceededAt();
         }
         Operation blamed = simulation.history().get(found.operations().get(0));
         return blamed.completedAt() == Operation.NEVER ? blamed.invokedAt() : blamed.completedAt();

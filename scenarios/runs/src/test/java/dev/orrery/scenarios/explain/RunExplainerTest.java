@@ -10,8 +10,6 @@ import dev.orrery.scenarios.explain.Ablation.Pair;
 import dev.orrery.scenarios.explain.Ablation.Single;
 import dev.orrery.scenarios.explain.FailureProbability.Point;
 import dev.orrery.scenarios.explain.FailureProbability.Turn;
-import dev.orrery.scenarios.run.RunOptions;
-import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
@@ -208,35 +206,5 @@ final class RunExplainerTest {
                 new RunExplainer(2, 3, true, Progress.NONE).explain(slow, SEED).orElseThrow();
         List<Point> points = likelihood(explanation).points();
         assertEquals(3, points.get(points.size() - 1).failing(), points::toString);
-    }
-
-    @Test
-    void outageIsAViolationFromTheEndOfItsLimit() {
-        Explanation explanation = explain("""
-                name: no-quorum
-                system: {name: raft-kv, nodes: 3, options: {election-timeout: 1h..2h}}
-                duration: 4s
-                workload: {name: register, clients: 1, rate: 10/s}
-                heal: {at: 1s, converge-within: 2s}
-                """);
-        assertEquals(
-                3_000_000_000L, Objects.requireNonNull(explanation.verdict()).at());
-    }
-
-    @Test
-    void killThatAHealEndsIsNotCalledPermanent() {
-        Subject subject = Brittle.read("""
-                name: healed
-                system: {name: raft-kv, nodes: 3}
-                duration: 2s
-                workload: {name: register, clients: 1, rate: 10/s}
-                faults: [{kill: n1, at: 100ms}, {kill: n2, at: 200ms}]
-                heal: {at: 500ms, core: [n1, n3], converge-within: 1s}
-                """);
-        assertEquals(
-                List.of(false, true),
-                Runs.run(subject, SEED, RunOptions.DEFAULT).result().plan().steps().stream()
-                        .map(step -> step.what().contains("for good"))
-                        .toList());
     }
 }
