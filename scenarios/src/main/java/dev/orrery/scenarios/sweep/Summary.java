@@ -8,6 +8,7 @@ import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.NoGuarantee;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -198,7 +199,7 @@ public final class Summary {
         Map<String, String> untested = new TreeMap<>(tally().exercise);
         untested.values().removeIf(Tally.EXERCISED::equals);
         // The measurements after the colon describe a single run.
-        untested.replaceAll((check, reason) -> reason.replaceFirst("^(not guaranteed[^:]*): .*", "$1"));
+        untested.replaceAll((check, reason) -> NoGuarantee.withoutCounts(reason));
         return untested;
     }
 

@@ -15,4 +15,9 @@ public final class NoGuarantee {
     public static boolean isStatedIn(String message) {
         return message.startsWith(PREFIX);
     }
+
+    /** Returns such evidence without its counts, and any other message unchanged. */
+    public static String withoutCounts(String message) {
+        return isStatedIn(message) ? message.split(": ", 2)[0] : message;
+    }
 }
