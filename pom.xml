@@ -38,8 +38,8 @@
     <module>scenarios/runs</module>
     <module>reports</module>
     <module>reports/balance</module>
-    <module>scenarios/bench</module>
-    <module>scenarios/studies</module>
+    <module>scenarios/extras/bench</module>
+    <module>scenarios/extras/studies</module>
     <module>scenarios/junit</module>
     <module>scenarios/programs</module>
     <module>scenarios</module>
@@ -699,13 +699,13 @@
     </profile>
 
     <!--
-      The simulator as a web page: `mvn -Pplay -Dmaven.test.skip -pl scenarios/play -am process-classes`. Not part of the normal build, since
+      The simulator as a web page: `mvn -Pplay -Dmaven.test.skip -pl scenarios/extras/play -am process-classes`. Not part of the normal build, since
       compiling the program to WebAssembly takes a minute or two.
     -->
     <profile>
       <id>play</id>
       <modules>
-        <module>scenarios/play</module>
+        <module>scenarios/extras/play</module>
       </modules>
     </profile>
 
@@ -713,7 +713,7 @@
     <profile>
       <id>release</id>
       <modules>
-        <module>scenarios/play</module>
+        <module>scenarios/extras/play</module>
         <module>scenarios/release</module>
       </modules>
     </profile>

@@ -17,7 +17,7 @@ if not exist "%here%..\pom.xml" goto run
 
 rem The newest file among the sources against the jar. Modules lie one or two folders below the top.
 set "stale="
-for /f %%s in ('powershell -NoProfile -Command "$root = Split-Path $env:here.TrimEnd('\'); if (Test-Path \"$root\pom.xml\") { $built = Get-Item -LiteralPath $env:jar -ErrorAction SilentlyContinue; $newer = Get-ChildItem \"$root\pom.xml\", \"$root\*\pom.xml\", \"$root\*\src\main\*\", \"$root\*\*\pom.xml\", \"$root\*\*\src\main\*\", \"$root\*\library\*\" -Recurse | Where-Object { -not $built -or $_.LastWriteTimeUtc -gt $built.LastWriteTimeUtc } | Select-Object -First 1; if ($newer) { 'yes' } }"') do set "stale=%%s"
+for /f %%s in ('powershell -NoProfile -Command "$root = Split-Path $env:here.TrimEnd('\'); if (Test-Path \"$root\pom.xml\") { $built = Get-Item -LiteralPath $env:jar -ErrorAction SilentlyContinue; $newer = Get-ChildItem \"$root\pom.xml\", \"$root\*\pom.xml\", \"$root\*\src\main\*\", \"$root\*\*\pom.xml\", \"$root\*\*\src\main\*\", \"$root\*\extras\*\pom.xml\", \"$root\*\extras\*\src\main\*\", \"$root\*\library\*\" -Recurse | Where-Object { -not $built -or $_.LastWriteTimeUtc -gt $built.LastWriteTimeUtc } | Select-Object -First 1; if ($newer) { 'yes' } }"') do set "stale=%%s"
 if not defined stale goto run
 
 where mvn >nul 2>nul || goto no_maven

@@ -110,7 +110,7 @@
                 <zip destfile="${release.parts}/orrery.jar" encoding="UTF-8" modificationtime="01/01/2026 12:00 PM">
                   <zipfileset src="${application.directory}/target/orrery.jar" filemode="644" dirmode="755"/>
                   <sort>
-                    <fileset dir="${application.directory}/play/target/classes" includes="dev/orrery/play/**"
+                    <fileset dir="${application.directory}/extras/play/target/classes" includes="dev/orrery/play/**"
                              excludes="**/*.class,dev/orrery/play/page/**,dev/orrery/play/sources/**"/>
                   </sort>
                 </zip>

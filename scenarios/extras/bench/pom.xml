@@ -7,7 +7,7 @@
     <groupId>dev.orrery</groupId>
     <artifactId>orrery</artifactId>
     <version>0.5.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>bench</artifactId>

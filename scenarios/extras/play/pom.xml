@@ -7,7 +7,7 @@
     <groupId>dev.orrery</groupId>
     <artifactId>orrery</artifactId>
     <version>0.5.0</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
 
   <artifactId>orrery-play</artifactId>
@@ -88,7 +88,7 @@
       </resource>
       <!-- The scenario and seed with which the campaign first found each planted bug. -->
       <resource>
-        <directory>../src/test/resources/dev/orrery/scenarios/campaign</directory>
+        <directory>../../src/test/resources/dev/orrery/scenarios/campaign</directory>
         <includes>
           <include>first-finds.txt</include>
         </includes>

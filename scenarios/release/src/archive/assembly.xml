@@ -34,19 +34,19 @@
         <include>.mvn/*.txt</include>
         <include>*/*.md</include>
         <include>scenarios/*/README.md</include>
+        <include>scenarios/extras/*/README.md</include>
         <include>scenarios/*.schema.json</include>
-        <include>scenarios/gallery/*.png</include>
         <include>scenarios/library/**/*.yaml</include>
-        <include>scenarios/play/*.png</include>
+        <include>scenarios/extras/play/*.png</include>
         <include>scenarios/release/NOTES.md</include>
         <include>scenarios/programs/*.png</include>
         <include>.github/workflows/site.yml</include>
-        <include>scenarios/porcupine/main.go</include>
+        <include>scenarios/extras/porcupine/main.go</include>
         <include>scenarios/src/test/resources/dev/orrery/scenarios/export/*.tla</include>
         <include>scenarios/src/test/resources/dev/orrery/scenarios/nodes/balancers.txt</include>
         <include>scenarios/src/main/resources/dev/orrery/scenarios/campaign/chosen-holes.txt</include>
         <include>scenarios/src/main/resources/dev/orrery/scenarios/campaign/safe-systems.txt</include>
-        <include>scenarios/studies/src/main/resources/dev/orrery/scenarios/study/calibration/failovers.yaml</include>
+        <include>scenarios/extras/studies/src/main/resources/dev/orrery/scenarios/study/calibration/failovers.yaml</include>
         <include>sim-core/native/README.md</include>
         <include>scenarios/src/main/resources/META-INF/licenses/THIRD-PARTY.txt</include>
         <include>scenarios/runs/src/test/resources/dev/orrery/scenarios/conversation/*</include>

@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that the pictures in the documents are up to date. */
 final class GalleryTest {
-    private static final Path FOLDER = Path.of("gallery");
+    private static final Path FOLDER = Path.of("..", "docs", "gallery");
     private static final Pattern SHOWN = Pattern.compile("gallery/([\\w-]+)\\.png");
 
     static List<GalleryItem> pictures() {
@@ -62,6 +62,6 @@ final class GalleryTest {
         assertEquals(
                 kept,
                 Gallery.identity(new Gallery(GalleryCommand::runQuietly).run(picture, runs)),
-                "the pictures are out of date; to regenerate them: scenarios/orrery gallery --out scenarios/gallery");
+                "the pictures are out of date; to regenerate them: scenarios/orrery gallery --out docs/gallery");
     }
 }

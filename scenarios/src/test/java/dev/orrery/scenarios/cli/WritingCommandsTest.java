@@ -223,7 +223,7 @@ final class WritingCommandsTest {
     private long writeEarlierResult(WritingCommand command, Path output) throws Exception {
         if (command == WritingCommand.GALLERY) {
             for (String name : List.of("gallery.json", "latency.png")) {
-                Files.copy(ProjectFiles.root().resolve("scenarios/gallery").resolve(name), output.resolveSibling(name));
+                Files.copy(ProjectFiles.root().resolve("docs/gallery").resolve(name), output.resolveSibling(name));
             }
         } else if (Files.notExists(output) || command == WritingCommand.REPORT_RUN) {
             Outcome outcome = run(command, directory.resolve(command.input));

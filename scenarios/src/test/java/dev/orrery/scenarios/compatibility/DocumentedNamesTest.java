@@ -48,7 +48,7 @@ final class DocumentedNamesTest {
 
     @Test
     void releasedKeysAndValuesAreInTheReference() throws IOException {
-        Set<String> documented = words(read("scenarios/REFERENCE.md")
+        Set<String> documented = words(read("docs/reference/scenario.md")
                 + read("docs/reference/systems.md")
                 + read("docs/reference/checks.md")
                 + read("docs/reference/metrics.md"));

@@ -8,6 +8,8 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Locates the files of the project. Maven runs the tests of a module in the folder of the module. */
@@ -24,8 +26,10 @@ public final class ProjectFiles {
     /** Returns the folder that contains the four modules. */
     public static Path root() {
         // A module may be in the folder of another one.
-        String up = Files.exists(Path.of("..", "LICENSE")) ? ".." : "../..";
-        return Path.of(up).toAbsolutePath().normalize();
+        return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
+                .filter(directory -> Files.exists(directory.resolve("LICENSE")))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns the build folder of this module, which tests may write to. */

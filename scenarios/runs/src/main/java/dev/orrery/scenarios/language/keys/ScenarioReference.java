@@ -17,12 +17,12 @@ public final class ScenarioReference {
     private static final String HEAD = """
             # Scenario reference
 
-            <!-- Generated from the table of keys; do not edit. `scenarios/orrery schema --markdown > scenarios/REFERENCE.md` \
+            <!-- Generated from the table of keys; do not edit. `scenarios/orrery schema --markdown > docs/reference/scenario.md` \
             regenerates it. -->
 
             This reference lists every key that you can use in a scenario, with its type, its default and examples. A
             scenario is one YAML file that describes a system, its workload, the faults to inject, and the properties
-            that must hold. If you are new to Orrery, start with the [manual](../docs/README.md).
+            that must hold. If you are new to Orrery, start with the [manual](../README.md).
 
             To check a file, run `orrery validate FILE`. It reports all errors, each with its line and column. To look
             up an error code, a key, a fault or a check, run `orrery explain NAME`.

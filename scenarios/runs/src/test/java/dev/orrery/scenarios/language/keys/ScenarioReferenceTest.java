@@ -12,6 +12,6 @@ final class ScenarioReferenceTest {
 
     @Test
     void referencePageIsUpToDate() throws IOException {
-        GoldenFile.assertContent(Path.of("../REFERENCE.md"), ScenarioReference.page());
+        GoldenFile.assertContent(Path.of("../../docs/reference/scenario.md"), ScenarioReference.page());
     }
 }
