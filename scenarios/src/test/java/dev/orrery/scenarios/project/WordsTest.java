@@ -44,7 +44,7 @@ final class WordsTest {
 
     /** Returns the folders of the sources of all modules. */
     private static List<Path> modules() throws IOException {
-        try (Stream<Path> folders = Files.find(ProjectFiles.root(), 3, (path, file) -> path.endsWith("src"))) {
+        try (Stream<Path> folders = Files.find(ProjectFiles.root(), 4, (path, file) -> path.endsWith("src"))) {
             return folders.filter(folder -> Files.exists(folder.resolveSibling("pom.xml")))
                     .sorted()
                     .toList();
