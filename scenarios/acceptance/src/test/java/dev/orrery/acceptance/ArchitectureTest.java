@@ -42,6 +42,9 @@ final class ArchitectureTest {
     static final ArchTests oneWriter = ArchTests.in(OneWriterRules.class);
 
     @ArchTest
+    static final ArchTests commandLineBoundary = ArchTests.in(CommandLineBoundaryRules.class);
+
+    @ArchTest
     static final ArchRule arrowsBetweenModulesRunOneWay = layeredArchitecture()
             .consideringOnlyDependenciesInAnyPackage("dev.orrery..")
             .layer("sim-core")

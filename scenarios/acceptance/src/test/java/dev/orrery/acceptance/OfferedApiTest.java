@@ -4,9 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.Location;
 import dev.orrery.scenarios.golden.GoldenFile;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -39,10 +43,21 @@ final class OfferedApiTest {
     private static final Map<String, Set<String>> RELEASED = new TreeMap<>();
     private static final Set<String> RELEASED_AS_STABLE = new TreeSet<>();
 
+    /** Searches the bytes of a class file, which is much faster than importing the class. */
+    private static boolean mentionsTheMark(Location classFile) {
+        try (InputStream in = classFile.asURI().toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1).contains(API.class.descriptorString());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
     @BeforeAll
     static void readMarksAndReleases() throws IOException {
-        for (JavaClass type :
-                new ClassFileImporter().withImportOption(new ProductClasses()).importPackages("dev.orrery")) {
+        for (JavaClass type : new ClassFileImporter()
+                .withImportOption(new ProductClasses())
+                .withImportOption(OfferedApiTest::mentionsTheMark)
+                .importPackages("dev.orrery")) {
             if (type.isAnnotatedWith(API.class)) {
                 MARKED.put(type.getName(), type.reflect());
             }

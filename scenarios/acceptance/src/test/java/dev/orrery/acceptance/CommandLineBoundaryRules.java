@@ -2,7 +2,6 @@ package dev.orrery.acceptance;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dev.orrery.reports.text.Markup;
@@ -14,8 +13,7 @@ import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.explore.Search;
 
 /** The boundary of the command line, which only parses options and prints results. */
-@AnalyzeClasses(packages = "dev.orrery", importOptions = ProductClasses.class)
-final class CommandLineBoundaryTest {
+final class CommandLineBoundaryRules {
     private static final String CLI = "dev.orrery.scenarios.cli..";
 
     @ArchTest
@@ -62,4 +60,6 @@ final class CommandLineBoundaryTest {
             .dependOnClassesThat()
             .haveFullyQualifiedName(Search.class.getName())
             .because("the package that owns a result decides what to run and to check");
+
+    private CommandLineBoundaryRules() {}
 }
