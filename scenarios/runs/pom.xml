@@ -102,36 +102,6 @@
       </resource>
     </resources>
     <plugins>
-      <!-- Which version this is, and the commit it was built from; none where there is no repository or no git. -->
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>version</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target xmlns:if="ant:if">
-                <property environment="env"/>
-                <condition property="git.present">
-                  <or>
-                    <available file="git" filepath="${env.PATH}"/>
-                    <available file="git.exe" filepath="${env.PATH}"/>
-                  </or>
-                </condition>
-                <exec if:set="git.present" executable="git" dir="${project.basedir}" failonerror="false"
-                      outputproperty="git.commit" errorproperty="git.error">
-                  <arg line="describe --always --dirty=+changes --exclude=* --abbrev=7"/>
-                </exec>
-                <property name="git.commit" value=""/>
-                <echo file="${version.file}" encoding="UTF-8">number=${project.version}${line.separator}commit=${git.commit}</echo>
-              </target>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- The tests also run the example of a custom system. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
@@ -239,6 +209,57 @@
                   <resource>META-INF/NOTICE.txt</resource>
                 </transformer>
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <!-- Which version this is, and the commit it was built from; none where there is no repository or no git. -->
+          <execution>
+            <id>version</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target xmlns:if="ant:if">
+                <property environment="env"/>
+                <condition property="git.present">
+                  <or>
+                    <available file="git" filepath="${env.PATH}"/>
+                    <available file="git.exe" filepath="${env.PATH}"/>
+                  </or>
+                </condition>
+                <exec if:set="git.present" executable="git" dir="${project.basedir}" failonerror="false"
+                      outputproperty="git.commit" errorproperty="git.error">
+                  <arg line="describe --always --dirty=+changes --exclude=* --abbrev=7"/>
+                </exec>
+                <property name="git.commit" value=""/>
+                <echo file="${version.file}" encoding="UTF-8">number=${project.version}${line.separator}commit=${git.commit}</echo>
+              </target>
+            </configuration>
+          </execution>
+          <!-- After shading, an unchanged jar gets its earlier time back. Otherwise, Maven compiles all later modules again. -->
+          <execution>
+            <id>keep-time</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="jar" value="${project.build.finalName}.jar"/>
+                <property name="previous" value="${project.build.directory}/previous"/>
+                <copy todir="${previous}" overwrite="true">
+                  <fileset file="${project.build.directory}/${jar}">
+                    <different targetdir="${previous}" ignoreFileTimes="true"/>
+                  </fileset>
+                </copy>
+                <copy file="${previous}/${jar}" todir="${project.build.directory}" overwrite="true" preservelastmodified="true"/>
+              </target>
             </configuration>
           </execution>
         </executions>
