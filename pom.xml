@@ -65,7 +65,9 @@
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <!-- The tests to run, by their tags. `-Dorrery.tests=long` runs only the long tests. docs/CONTRIBUTING.md lists the other tags. -->
-    <orrery.tests>!long</orrery.tests>
+    <orrery.tests>!(slow | long)</orrery.tests>
+    <!-- Whether tests print only their failures and totals. .mvn/jvm.config omits Maven's own routine messages. -->
+    <orrery.quiet>true</orrery.quiet>
     <orrery.rewrite>false</orrery.rewrite>
 
     <!-- Run time -->
@@ -418,6 +420,9 @@
               that everything else does.
             -->
             <argLine>-XX:TieredStopAtLevel=${orrery.jit} @{argLine} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <statelessTestsetInfoReporter>
+              <disable>${orrery.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -441,6 +446,9 @@
               <!-- Not a folder, so that the program leaves no archive of its classes in the user's cache. -->
               <XDG_CACHE_HOME>${project.basedir}/pom.xml</XDG_CACHE_HOME>
             </environmentVariables>
+            <statelessTestsetInfoReporter>
+              <disable>${orrery.quiet}</disable>
+            </statelessTestsetInfoReporter>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -718,6 +726,34 @@
       </modules>
     </profile>
 
+    <!-- `mvn -Pslow verify` also runs the slow tests, and prints the time of each class. CI sets the variable. -->
+    <profile>
+      <id>slow</id>
+      <activation>
+        <property>
+          <name>env.ORRERY_SLOW_TESTS</name>
+        </property>
+      </activation>
+      <properties>
+        <orrery.tests>!long</orrery.tests>
+        <orrery.quiet>false</orrery.quiet>
+      </properties>
+    </profile>
+
+    <!-- A test that you select with -Dtest runs even if it is slow. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <orrery.tests>!long</orrery.tests>
+        <orrery.quiet>false</orrery.quiet>
+      </properties>
+    </profile>
+
     <!-- `mvn -Dquick -Paccept verify` rewrites all golden files with the current output. Review the diff before you commit it. -->
     <profile>
       <id>accept</id>
@@ -785,7 +821,7 @@
       </build>
     </profile>
 
-    <!-- How much of each module its own tests run: `mvn -Pcoverage verify` writes target/site/jacoco. -->
+    <!-- How much of each module its own tests run: `mvn -Pcoverage,slow verify` writes target/site/jacoco. -->
     <profile>
       <id>coverage</id>
       <build>

@@ -28,6 +28,8 @@ jobs:
           cache: maven
       - run: scenarios/orrery${{ runner.os == 'Windows' && '.cmd' || '' }} run raft-leader-isolated --seed 42
       - run: mvn -B -ntp verify
+        env:
+          ORRERY_SLOW_TESTS: 'true'
 
   # The default checks for each change, and all checks every night or on request.
   checks:
