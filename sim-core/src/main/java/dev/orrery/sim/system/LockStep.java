@@ -2,7 +2,7 @@ package dev.orrery.sim.system;
 
 import org.apiguardian.api.API;
 
-/** What an operation does with a lock, which decides whether its response shows that the lock is available. */
+/** The effect of an operation on a lock, which decides whether its response shows that the lock is available. */
 @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
 public enum LockStep {
     /** Waits for the lock. */
