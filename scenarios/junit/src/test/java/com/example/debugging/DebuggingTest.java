@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 
 /** The way from a failing seed of a user's system, seed 0, to the faulty line and a regression test. */
+@Tag("slow")
 final class DebuggingTest {
     private static String failure = "";
 

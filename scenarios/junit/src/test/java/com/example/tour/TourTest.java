@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The tests of {@link Tour} pass or fail as {@code java.md} says. {@code ProgramsTest} compares the code on that page with its sources. */
+@Tag("slow")
 final class TourTest {
     @Test
     void thePageShowsTheOutputOfTheFirstTest() throws IOException {

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.junit.example.BadSystems;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A mistake in a user's server, client or test is reported with the class and the cure. */
+@Tag("slow")
 final class BadSystemsTest {
     @Test
     void anAllowedCallIsNoMistake() {

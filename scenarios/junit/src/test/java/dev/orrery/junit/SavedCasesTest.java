@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.junit.example.StoreTrials;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenario files are tests, and the saved case of a bug passes only when the bug is fixed. */
+@Tag("slow")
 final class SavedCasesTest {
     @Test
     void aSavedCaseFailsWithTheBug() {

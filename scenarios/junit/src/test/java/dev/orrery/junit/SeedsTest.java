@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.junit.example.StoreTrials;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A simulation test runs the seeds of its annotation or of a system property, each on a new instance, and reports the first that fails. */
@@ -33,6 +34,7 @@ final class SeedsTest {
     }
 
     @Test
+    @Tag("slow")
     void aPropertyReplacesTheNumberOfSeeds() {
         assertEquals(
                 "",

@@ -10,9 +10,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A store with stale reads fails at once, with nothing configured but its servers and clients. */
+@Tag("slow")
 final class StaleReadTest {
     @Test
     void aStaleReadIsExplainedAndShownOnAPage() throws IOException {

@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The verdicts and the advice for clusters that were also measured with the real products. Seeds start at 0. */
+@Tag("slow")
 final class AssessorTest {
     private static final Progress SILENT = (done, total) -> {};
 

@@ -10,12 +10,14 @@ import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The failure modes of a cluster in an assessment. */
+@Tag("slow")
 final class SituationTest {
     private static final String CLUSTER = """
             name: mine

@@ -13,9 +13,11 @@ import dev.orrery.sim.Progress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A campaign mixes variations into its scenarios, and counts only the failures that its planted bug causes. */
+@Tag("slow")
 final class SearchTest {
     private static final String QUIET = """
             name: quiet

@@ -23,6 +23,7 @@ final class AssessCommandTest {
     private Path folder = Path.of("");
 
     @Test
+    @Tag("slow")
     void lostLeaderIsNoticedForTheTimeOfAnElection() throws IOException {
         Path cluster = Files.writeString(folder.resolve("c.yaml"), """
                 name: mine
@@ -45,6 +46,7 @@ final class AssessCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void pageNamesBrokenPromises() throws IOException {
         Path cluster = Files.writeString(folder.resolve("c.yaml"), """
                 name: mine

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests of the chart files of real runs, all with the seed 7. */
+@Tag("slow")
 final class ChartFilesTest {
     private static final String HALF_BUSY = """
             name: half-busy

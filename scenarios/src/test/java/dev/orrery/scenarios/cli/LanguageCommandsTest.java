@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -115,6 +116,7 @@ final class LanguageCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void allKindsAreListedAsTextAndJson() {
         assertEquals(Library.namesWithReal().size(), json("scenarios").size());
         assertEquals(Catalog.onClassPath().systems().size(), json("systems").size());

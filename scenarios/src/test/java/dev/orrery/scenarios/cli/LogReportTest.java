@@ -106,6 +106,7 @@ final class LogReportTest {
     /** The first file has requests 0 to 49. With 20 requests per second, it ends between equal lines. */
     @ParameterizedTest
     @CsvSource({"30, 90, 1, 20", "10, 25, 1, 15", "0, 90, 1, 50", "50, 90, 1, 0", "30, 90, 20, 20", "50, 90, 20, 0"})
+    @Tag("slow")
     void overlappingFilesDoNotPassInEitherOrder(int from, int until, int perSecond, int shared) throws IOException {
         List<String> files = List.of(excerpt(0, 50, perSecond), excerpt(from, until, perSecond));
         for (int first = 0; first < 2; first++) {

@@ -389,6 +389,7 @@ final class MaelstromCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void scriptThatWritesWithoutEndEndsTheRun() throws IOException {
         usePython("#!/usr/bin/python3\nimport sys\nwhile True: print('x' * 1000, file=sys.stderr)\n");
         Outcome outcome = maelstrom("echo", "--time-limit", "5", "--node-count", "1");

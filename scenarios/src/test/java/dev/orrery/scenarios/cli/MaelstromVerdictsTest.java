@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The mistakes of beginners, and the correct node without them. All runs have seed 1 unless they specify another. */
+@Tag("slow")
 final class MaelstromVerdictsTest {
     @TempDir
     private Path folder = Path.of("");

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests with seed 1 what {@code explain} and {@code shrink} say about missed thresholds. */
+@Tag("slow")
 final class MissedThresholdsTest {
 
     /** The kill causes the slowest requests, and the delay raises the median. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.listing.Listing;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -76,6 +77,7 @@ final class OverviewTest {
     }
 
     @Test
+    @Tag("slow")
     void campaignIsListedOnlyOnRequest() {
         String scenarios = orrery("list", "scenarios").out();
         assertFalse(scenarios.contains("campaign/"), scenarios);
@@ -100,6 +102,7 @@ final class OverviewTest {
     }
 
     @Test
+    @Tag("slow")
     void jsonIncludesTheCampaign() {
         String all = orrery("list", "--json").out();
         assertEquals(

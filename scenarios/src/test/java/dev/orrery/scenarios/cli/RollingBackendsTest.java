@@ -10,12 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests threshold aliases, overrides and the explanation of an outage on a rolling restart behind a proxy, with seed 1. */
+@Tag("slow")
 final class RollingBackendsTest {
     @TempDir
     private Path directory;

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests of the program in its own process, with interrupts, a full disk and closed pipes. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "signals, limits and devices are those of POSIX systems")
+@Tag("slow")
 final class RunProcessTest {
     private static final int BLOCKS = 64;
 

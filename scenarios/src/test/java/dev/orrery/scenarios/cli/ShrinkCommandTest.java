@@ -10,6 +10,7 @@ import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,6 +82,7 @@ final class ShrinkCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void folderOfCasesIsReplayed() throws IOException {
         Path cases = Files.createDirectory(folder.resolve("cases"));
         for (String flaw : new String[] {"throw", "always"}) {

@@ -31,6 +31,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Steps have one number in all commands, and explanations show the faulty step. Each case contains its seed. */
+@Tag("slow")
 final class StepsTest {
     private static final JsonMapper JSON = new JsonMapper();
 

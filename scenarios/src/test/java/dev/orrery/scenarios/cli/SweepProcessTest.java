@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -21,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Tests of interrupting a sweep that runs in its own process. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "signals are those of POSIX systems")
+@Tag("slow")
 final class SweepProcessTest {
     private static final String SEEDS = "1000000";
 

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.sim.random.RandomStream;
 import java.util.Arrays;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class PairedDifferenceTest {
 
     /** Returns values around 100 that differ widely between seeds, as those of runs with random faults do. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Tests that the files in {@code v1-82eb8785}, from the fifth released version 0.4.0, work with this version. */
+@Tag("slow")
 final class FifthReleaseFilesTest extends StoredFilesContract {
     FifthReleaseFilesTest(@TempDir Path directory) throws IOException {
         super("v1-82eb8785", directory);

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files in {@code v1-371baabf}, from the second released version 0.1.0+g371baab, work with this version. */
+@Tag("slow")
 final class SecondReleaseFilesTest {
     private final ReleasedFiles files;
 

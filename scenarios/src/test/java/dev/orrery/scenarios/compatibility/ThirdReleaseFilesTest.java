@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the files in {@code v1-4c7c561a}, from the third released version 0.2.0, work with this version. */
+@Tag("slow")
 final class ThirdReleaseFilesTest {
     private static final String FSYNC = "runs/fsync/0x1";
 

@@ -84,6 +84,7 @@ final class DefaultsTest {
 
     @ParameterizedTest
     @MethodSource("sample")
+    @Tag("slow")
     void samplePasses(String text) {
         assertVerdict(Verdict.PASS, text);
     }

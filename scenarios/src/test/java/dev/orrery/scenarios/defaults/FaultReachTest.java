@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The table of all systems and faults: a fault changes what nodes see, or Orrery says that it had no effect. */
 @Tag("seeds")
+@Tag("slow")
 final class FaultReachTest {
     private static final boolean ALL = Boolean.getBoolean("orrery.allSeeds");
 

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("seeds")
 @SuppressWarnings("NullAway.Init") // The test sets the fields from its seed.
+@Tag("slow")
 final class GeneratedScenariosTest {
 
     private static final long SECOND = 1_000_000_000;

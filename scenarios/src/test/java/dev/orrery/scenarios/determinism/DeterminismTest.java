@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,12 +38,14 @@ final class DeterminismTest {
     private static final List<String> SCENARIOS = RUNS_ALL ? Library.names() : some(Library.names());
 
     private static List<String> expected = List.of();
-    private static Machine elsewhere;
+    private static Optional<Machine> elsewhere = Optional.empty();
 
-    /** Runs the scenarios here, and at the same time elsewhere. */
+    /** Runs the scenarios here. The whole library takes long, so it runs elsewhere at the same time. */
     @BeforeAll
     static void runScenarios() throws IOException {
-        elsewhere = Machine.elsewhere(SCENARIOS);
+        if (RUNS_ALL) {
+            elsewhere = Optional.of(Machine.elsewhere(SCENARIOS));
+        }
         expected = Fingerprints.of(SCENARIOS, false);
     }
 
@@ -76,8 +79,10 @@ final class DeterminismTest {
     }
 
     @Test
+    @Tag("slow")
     void runsAreEqualOnALaterJdkWithAnotherLocaleTimeZoneAndEncoding() throws Exception {
-        assertEquals(expected, elsewhere.fingerprints());
+        Machine machine = elsewhere.isPresent() ? elsewhere.orElseThrow() : Machine.elsewhere(SCENARIOS);
+        assertEquals(expected, machine.fingerprints());
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -51,6 +52,7 @@ final class TraceSchemaTest {
                 "locks/textbook",
                 "ring-churn"
             })
+    @Tag("slow")
     void traceLinesMatchTheirSchema(String scenario) {
         Map<String, Integer> seen = new HashMap<>();
         for (String line : trace(scenario)) {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The effect of a configuration on the requests that {@code balance} counts, and on its advice. */
+@Tag("slow")
 final class ConfiguredBalanceTest {
     private static final String SERVERS = "~server a x:1 check~server b x:2 check";
     private static final String NGINX_LINE =

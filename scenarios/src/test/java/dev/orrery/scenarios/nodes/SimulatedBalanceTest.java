@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Tests of {@code balance --simulate}, which always uses seed 1. The expected values are computed by hand. */
+@Tag("slow")
 final class SimulatedBalanceTest {
     private static final long MS = 1_000_000;
     private static final String PAIR = "upstream u { server a:1; server b:1; }";

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code --open} passes the report to the desktop. A script replaces the desktop's opener, and records its argument.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the browser that opens is a shell script")
+@Tag("slow")
 final class BrowserIT {
     private static final int PATIENCE_MILLIS = 20_000;
 

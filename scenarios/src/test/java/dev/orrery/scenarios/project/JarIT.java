@@ -16,6 +16,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,7 @@ final class JarIT {
     }
 
     @Test
+    @Tag("slow")
     void plainRunLoadsNoAwtClass(@TempDir Path folder) throws Exception {
         String loaded = classesLoadedByRun(folder);
 
@@ -106,6 +108,7 @@ final class JarIT {
     }
 
     @Test
+    @Tag("slow")
     void runWithChartsLoadsJFreeChart(@TempDir Path folder) throws Exception {
         assertTrue(classesLoadedByRun(folder, "--charts").contains(" org.jfree.chart.JFreeChart "));
     }

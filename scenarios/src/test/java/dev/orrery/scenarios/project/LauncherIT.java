@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.condition.OS;
  * Runs the launcher on fresh copies of the sources, in a folder with a space in its name, from another working folder.
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher under test is the POSIX one")
+@Tag("slow")
 final class LauncherIT {
 
     private static final String BUILDING = "orrery: building the program";

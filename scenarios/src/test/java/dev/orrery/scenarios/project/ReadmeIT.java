@@ -25,6 +25,7 @@ import org.junit.jupiter.api.condition.OS;
  */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the page's commands are for a POSIX shell")
 @Tag(GoldenFile.TAG)
+@Tag("slow")
 public final class ReadmeIT {
 
     /** A command and its page. */

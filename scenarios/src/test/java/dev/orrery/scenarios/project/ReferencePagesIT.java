@@ -41,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  * its generated parts, and you can edit the rest.
  */
 @Tag(GoldenFile.TAG)
+@Tag("slow")
 final class ReferencePagesIT {
     private static final Pattern GENERATED =
             Pattern.compile("(?s)(<!-- generated: ([a-z ]+)\\. [^\n]*\n).*?(?=<!-- end -->)");

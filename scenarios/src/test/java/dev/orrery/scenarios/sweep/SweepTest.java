@@ -13,6 +13,7 @@ import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SweepTest {
@@ -47,6 +48,7 @@ final class SweepTest {
     }
 
     @Test
+    @Tag("slow")
     void resumedSweepHasTheSummaryOfAnUninterruptedOne() throws FolderException {
         Subject subject = Sweeps.subject(Sweeps.FORGETFUL);
         Part part = Part.begin(Sweeps.plan(subject, "400"));

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Random sequences of file calls from {@code file_calls.py}, which must give the same results in a node as on Linux. Each line names its seed. */
 @Tag("seeds")
+@Tag("slow")
 final class FileSequencesTest extends BothConfinements {
     private static final int SEEDS =
             Integer.getInteger("orrery.fileSeeds", Boolean.getBoolean("orrery.allSeeds") ? 60 : 10);

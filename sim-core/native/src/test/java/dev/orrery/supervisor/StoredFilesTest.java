@@ -12,11 +12,13 @@ import dev.orrery.sim.node.NodeId;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a node's disk keeps of its files. All runs have seed 0 unless they name another. */
+@Tag("slow")
 final class StoredFilesTest extends BothConfinements {
     private static final String MAP = """
             import mmap, os, time

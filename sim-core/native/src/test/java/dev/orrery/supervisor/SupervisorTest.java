@@ -28,10 +28,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shell scripts as nodes, with and without namespaces. All runs have seed 0 unless they name another. */
+@Tag("slow")
 final class SupervisorTest extends BothConfinements {
     private static void assertContains(String expected, @Nullable Object actual) {
         assertTrue(String.valueOf(actual).contains(expected), String.valueOf(actual));

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The system calls for sockets, timers and processes. All simulations have seed 0. */
 @Tag("seeds")
+@Tag("slow")
 final class SystemCallsTest extends BothConfinements {
     private static final String PYTHON = "/usr/bin/python3";
     private static final int SEQUENCES = Boolean.getBoolean("orrery.allSeeds") ? 300 : 60;

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.explore.Search.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the search with a brute-force one, and with itself without reductions, on random small systems. */
+@Tag("slow")
 final class SearchComparisonTest {
     private static final Bounds BOUNDS = Bounds.DEFAULT.crashes(1).timers(1);
     private static final int SYSTEMS = 16;

@@ -11,6 +11,7 @@ import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests of both locks whose state is replicated by Raft. */
@@ -61,6 +62,7 @@ final class ReplicatedLocksTest {
     }
 
     @Test
+    @Tag("slow")
     void raftLockIsExclusiveThroughCrashesPausesPartitionsAndClockJumps() {
         survives(new RaftLock(), 50);
     }

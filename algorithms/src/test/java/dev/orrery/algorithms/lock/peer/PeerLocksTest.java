@@ -13,8 +13,10 @@ import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class PeerLocksTest {
     private static final long MS = LockRun.MS;
     private static final long SECOND = LockRun.SECOND;

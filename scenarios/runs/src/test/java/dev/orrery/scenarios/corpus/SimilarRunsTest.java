@@ -16,11 +16,13 @@ import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The evidence that a saved case needs to count as fixed. All cases come from seed 1. */
+@Tag("slow")
 final class SimilarRunsTest {
     private static Subject subject(String text) {
         return Subject.of(

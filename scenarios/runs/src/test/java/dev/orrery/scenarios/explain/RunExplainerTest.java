@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class RunExplainerTest {
@@ -126,6 +127,7 @@ final class RunExplainerTest {
     }
 
     @Test
+    @Tag("slow")
     void violationOfTheHistoryIsTracedToItsOperations() {
         Explanation explanation = new RunExplainer(2, 1, false, Progress.NONE)
                 .explain(Brittle.read("""

@@ -15,10 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Drawn scenarios in which a correct algorithm failed once, or a check was wrong. Each file is named after what must hold, and has its seed. */
+@Tag("slow")
 final class FindingsTest {
     private static final Path FOLDER = Path.of("src/test/resources/dev/orrery/scenarios/hunt");
 

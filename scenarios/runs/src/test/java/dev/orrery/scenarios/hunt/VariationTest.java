@@ -29,9 +29,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Variations are ordinary scenarios, and leave alone what a scenario sets itself. */
+@Tag("slow")
 final class VariationTest {
     private static final Scenario BASE = read("""
             name: base

@@ -15,6 +15,7 @@ import dev.orrery.sim.request.LatencyDistribution;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The load balancer agrees with queueing theory, and with nginx 1.22.1 and HAProxy 2.6.12 on the 5,000 synthetic requests in
  * {@code arrivals.csv}. For each reference, the real program chose the servers, and their responses were released in the order of virtual time.
  */
+@Tag("slow")
 final class BalancerReferenceTest {
     /** The number of seeds for a policy that makes random choices. */
     private static final int SEEDS = 8;

@@ -37,11 +37,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every bundled check fails, passes and is not exercised, in the rows of {@value #TABLE}. */
+@Tag("slow")
 final class CheckStatesTest {
     private static final String TABLE = "check-states.txt";
     private static final Pattern OPERATION = Pattern.compile("(\\d+) ([\\w-]+)(?:@(\\S+))? (.+) => (.+)");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -166,6 +167,7 @@ class DueRequestsTest {
     }
 
     @Test
+    @Tag("slow")
     void billionsOfUnsentRequestsTakeBoundedMemory() {
         FinishedRun run = run("raft-kv, nodes: 3", "register, rate: 500/us", "{kill: {mode: all}, at: 0s}", "");
 

@@ -29,6 +29,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +141,7 @@ final class LatencyBreakdownTest {
     }
 
     @Test
+    @Tag("slow")
     void partsOfASingleQueueMatchQueueingTheory() throws IOException {
         // M/M/1 with 0.6 arrivals per ms and 1 ms of service: a request with the latency t has a mean service time of
         // (1 - e^(-0.6 t)) / 0.6.
@@ -249,6 +251,7 @@ final class LatencyBreakdownTest {
                 "campaign/txn-ranges",
                 "campaign/db-leases"
             })
+    @Tag("slow")
     void partsAddUpToTheLatenciesAndChangeNoEvent(String name) throws IOException {
         RunResult result = run(bundled(name), RunOptions.DEFAULT.maxEvents(30_000));
         LatencyFigures all = result.latency().get(0);

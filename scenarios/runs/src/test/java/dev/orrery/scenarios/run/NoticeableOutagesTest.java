@@ -12,10 +12,12 @@ import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class NoticeableOutagesTest {
     private static final long SECOND = 1_000_000_000;
     private static final String SLOW = """

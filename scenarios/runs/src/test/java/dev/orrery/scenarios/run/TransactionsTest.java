@@ -13,12 +13,14 @@ import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Workloads of transactions on all systems that offer them. */
+@Tag("slow")
 final class TransactionsTest {
 
     private static CheckVerdict isolation(String system, String workload, long seed) {

@@ -14,6 +14,7 @@ import dev.orrery.sim.history.synthetic.AtomicRegister.Operations;
 import dev.orrery.sim.history.synthetic.ConcurrentClients;
 import dev.orrery.sim.random.Probability;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ class OnlineCheckTest {
 
     @ParameterizedTest
     @EnumSource(PlainObject.class)
+    @Tag("slow")
     void violationIsSeenAtTheFirstIllegalEvent(PlainObject object) {
         RandomHistory.Shape shape = new RandomHistory.Shape(3, 8, 2, 10, 5, object.lies() / 2);
         int violated = 0;

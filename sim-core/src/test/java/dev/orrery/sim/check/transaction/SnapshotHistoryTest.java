@@ -7,10 +7,12 @@ import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.check.transaction.SnapshotHistory.Keys;
 import dev.orrery.sim.check.transaction.SnapshotHistory.Shape;
 import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks 2,000 transactions on registers whose writes are mostly blind, so the order of versions has to be searched for. */
+@Tag("slow")
 final class SnapshotHistoryTest {
 
     @ParameterizedTest

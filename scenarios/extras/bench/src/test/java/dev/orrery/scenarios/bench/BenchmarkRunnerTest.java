@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +22,7 @@ final class BenchmarkRunnerTest {
     }
 
     @Test
+    @Tag("slow")
     void subjectAndBaselineProcessEvents() {
         List<BenchmarkCase> benchmarks = new ArrayList<>(EngineBenchmarks.all());
         benchmarks.addAll(RaftBenchmarks.all());

@@ -10,9 +10,11 @@ import dev.orrery.scenarios.study.Study;
 import dev.orrery.sim.system.Options;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The measured values agree with theory. */
+@Tag("slow")
 final class ConsensusStudiesTest {
     private static final int TRIALS = 400;
 

@@ -11,8 +11,10 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Options;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class LockStudyTest {
     private static final Study FEW = study();
 

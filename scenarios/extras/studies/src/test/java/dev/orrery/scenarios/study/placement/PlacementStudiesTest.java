@@ -37,6 +37,7 @@ final class PlacementStudiesTest {
     }
 
     @Test
+    @Tag("slow")
     void placementTableShowsTheKnownPropertiesOfAlgorithms() {
         Map<String, String> options = Map.of("nodes", "10", "keys", "4000");
         Study study = run(new PlacementTableStudy(), options);
