@@ -184,7 +184,7 @@ public class CorrectProgramTrials {
 
     @Test
     void aLockServerMustCheckAndGrantAtomically() {
-        assertVerdicts(CorrectProgramTrials::lock, 2, "linearizable failed");
+        assertVerdicts(CorrectProgramTrials::lock, 6, "linearizable failed");
     }
 
     /** A client that tries each order three times. */
