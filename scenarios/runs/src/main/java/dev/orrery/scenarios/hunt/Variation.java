@@ -160,7 +160,19 @@ public final class Variation {
     }
 
     private Scenario scenario() {
-        return withNetwork(base.withWorkload(workload()).withFaults(faults()));
+        FaultPlan plan = faults();
+        return withNetwork(base.withWorkload(workload())
+                .withFaults(mayNeverCatchUp(plan) ? new FaultPlan(plan.faults(), plan.nemesis(), null) : plan));
+    }
+
+    /** Returns whether a server joins although the scenario lowers the capacity. It may copy data more slowly than clients write. */
+    private boolean mayNeverCatchUp(FaultPlan plan) {
+        SystemSpec system = base.system();
+        return kinds(plan).anyMatch(List.of("add-node", "replace-node")::contains)
+                && system.provider().options().stream()
+                        .anyMatch(option -> option.lowersCapacity()
+                                && !option.initialValue()
+                                        .equals(system.options().get(option)));
     }
 
     private static ScenarioReader.Reading read(Scenario scenario) {

@@ -370,4 +370,18 @@ final class VariationTest {
         assertTrue(variations("raft-kv", "workload: {name: register}" + HEAL).stream()
                 .anyMatch(variation -> ScenarioWriter.write(variation).contains("loss: {percent: 5%, peers: all}")));
     }
+
+    @Test
+    void serverThatJoinsHasADeadlineOnlyAtTheDefaultCapacity() {
+        assertEquals(
+                List.of(false, true),
+                Stream.of(1, 64)
+                        .map(batch -> variations(
+                                "raft-kv, options: {max-entries: " + batch + "}", "workload: {name: register}" + HEAL))
+                        .map(all -> kinds(all.stream()
+                                        .filter(VariationTest::hasHeal)
+                                        .toList())
+                                .contains("add-node"))
+                        .toList());
+    }
 }
