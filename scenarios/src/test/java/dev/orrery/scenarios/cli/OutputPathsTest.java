@@ -10,6 +10,7 @@ import dev.orrery.scenarios.project.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -50,7 +51,9 @@ final class OutputPathsTest {
         Outcome outcome = run(line + " " + second);
         assertEquals(0, outcome.exitCode(), outcome::toString);
         assertTrue(
-                outcome.err().endsWith("note: replaced the earlier result in " + directory.resolve("out") + "\n"),
+                outcome.err()
+                        .matches("(?s).*note: replaced (the earlier result in )?"
+                                + Pattern.quote(directory.resolve("out") + "\n")),
                 outcome::err);
     }
 

@@ -7,10 +7,6 @@ import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.FaultFamily;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.time.Durations;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -207,7 +203,7 @@ public final class Holes {
         String example = "";
         long most = 0;
         for (String name : missing.isEmpty() ? List.<String>of() : Library.names()) {
-            String text = text(name);
+            String text = Library.text(name);
             Matcher goals = GOALS.matcher(text);
             if (goals.find()
                     && coverage.table(Aspect.SYSTEMS).keySet().stream()
@@ -219,14 +215,6 @@ public final class Holes {
             }
         }
         add("events", missing, example.isEmpty() ? "" : "as in the scenario " + example);
-    }
-
-    private static String text(String scenario) {
-        try (InputStream in = Library.open(scenario)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException("cannot read the bundled scenario " + scenario, broken);
-        }
     }
 
     private void addOptions() {

@@ -205,7 +205,7 @@ public final class Draft implements AutoCloseable {
                 List<String> lost = replace(names, wholeResult);
                 if (!lost.isEmpty()) {
                     Path replaced = lost.size() == 1 && !wholeResult ? directory.resolve(lost.get(0)) : subject;
-                    Invocation.note("replaced the earlier result in " + replaced);
+                    Invocation.note((wholeResult ? "replaced the earlier result in " : "replaced ") + replaced);
                 }
             }
             close();
