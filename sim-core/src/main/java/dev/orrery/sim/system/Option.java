@@ -266,7 +266,7 @@ public final class Option<T> {
      */
     @API(status = EXPERIMENTAL, since = "0.5.0")
     public Option<T> variedWithoutHeal(String... values) {
-        return withVariations(List.of(values), /* lowersCapacity= */ true);
+        return withVariations(List.of(values), /* lowersCapacity= */ values.length > 0);
     }
 
     private Option<T> withVariations(List<String> values, boolean lowersCapacity) {

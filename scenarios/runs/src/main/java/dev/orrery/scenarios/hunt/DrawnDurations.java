@@ -50,9 +50,7 @@ final class DrawnDurations {
         this.written = written;
         this.scenario = scenario;
         this.random = random;
-        // Final reads need a system that has recovered.
-        staysLive = random.below(2) == 0
-                || scenario.workload().workload(scenario.duration()).finalReads() != null;
+        staysLive = random.below(2) == 0 || needsRecovery(scenario);
         min = Math.max(10 * MILLISECOND, scenario.duration() / 1000);
         max = Math.max(min, scenario.duration() / 2);
         // A timer must expire many times in a run, so a long duration is the scale only if it cannot change.
@@ -72,6 +70,11 @@ final class DrawnDurations {
         return scenario.system().provider().reliesOnTiming(scenario.system().options())
                 ? scenario
                 : new DrawnDurations(written, scenario, random).draw();
+    }
+
+    /** Returns whether the workload has final reads, which need a system that has recovered. */
+    static boolean needsRecovery(Scenario scenario) {
+        return scenario.workload().workload(scenario.duration()).finalReads() != null;
     }
 
     private Scenario draw() {
@@ -100,8 +103,11 @@ final class DrawnDurations {
     }
 
     private boolean mayChange(OptionOwner owner, Option<?> option) {
-        return (staysLive ? option.anyDuration() == AnyDuration.LIVE : option.anyDuration() != null)
-                && owner.isOpen(written, option);
+        return mayDraw(option, staysLive) && owner.isOpen(written, option);
+    }
+
+    static boolean mayDraw(Option<?> option, boolean staysLive) {
+        return staysLive ? option.anyDuration() == AnyDuration.LIVE : option.anyDuration() != null;
     }
 
     private void change(OptionOwner owner, Option<?> option) {

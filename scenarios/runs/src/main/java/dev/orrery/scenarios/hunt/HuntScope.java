@@ -18,11 +18,14 @@ public record HuntScope(List<String> set, List<String> fixed, List<String> skipp
     public static HuntScope of(Scenario scenario) {
         boolean reliesOnTiming =
                 scenario.system().provider().reliesOnTiming(scenario.system().options());
+        boolean staysLive = DrawnDurations.needsRecovery(scenario);
+        boolean keepsHeal = scenario.faults().heal() != null && (reliesOnTiming || staysLive);
         List<String> set = new ArrayList<>();
         List<String> fixed = new ArrayList<>();
         for (OptionOwner owner : OptionOwner.values()) {
             for (Option<?> option : owner.declared(scenario)) {
-                if (option.variations().isEmpty() && (option.anyDuration() == null || reliesOnTiming)) {
+                boolean hasValues = !option.variations().isEmpty() && !(option.lowersCapacity() && keepsHeal);
+                if (!hasValues && (reliesOnTiming || !DrawnDurations.mayDraw(option, staysLive))) {
                     fixed.add(option.name());
                 } else if (!owner.isOpen(scenario, option)) {
                     set.add(option.name());

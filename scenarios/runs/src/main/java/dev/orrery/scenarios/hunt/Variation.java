@@ -161,8 +161,13 @@ public final class Variation {
 
     private Scenario scenario() {
         FaultPlan plan = faults();
-        return withNetwork(base.withWorkload(workload())
-                .withFaults(mayNeverCatchUp(plan) ? new FaultPlan(plan.faults(), plan.nemesis(), null) : plan));
+        if (plan.heal() != null && mayNeverCatchUp(plan)) {
+            if (DrawnDurations.needsRecovery(base)) {
+                throw new IllegalArgumentException("the final reads need the heal");
+            }
+            plan = new FaultPlan(plan.faults(), plan.nemesis(), null);
+        }
+        return withNetwork(base.withWorkload(workload()).withFaults(plan));
     }
 
     /** Returns whether a server joins although the scenario lowers the capacity. It may copy data more slowly than clients write. */
@@ -171,8 +176,17 @@ public final class Variation {
         return kinds(plan).anyMatch(List.of("add-node", "replace-node")::contains)
                 && system.provider().options().stream()
                         .anyMatch(option -> option.lowersCapacity()
-                                && !option.initialValue()
-                                        .equals(system.options().get(option)));
+                                && side(option, system.options().get(option))
+                                        == side(
+                                                option,
+                                                option.parse(option.variations().get(0))));
+    }
+
+    /** Compares a value with the option's default. Only numbers have two sides. */
+    private static int side(Option<?> option, Object value) {
+        return value instanceof Long number && option.initialValue() instanceof Long initial
+                ? Long.compare(number, initial)
+                : value.equals(option.initialValue()) ? 0 : 1;
     }
 
     private static ScenarioReader.Reading read(Scenario scenario) {

@@ -33,9 +33,10 @@ public record FailureRate(int failed, int runs) {
         int runs = 0;
         long events = 0;
         while (failed < ENOUGH_FAILURES && runs < limit && events < MAX_EVENTS && !progress.isCancelled()) {
-            progress.report(runs++, limit);
+            progress.report(runs, limit);
             try {
-                FinishedRun run = Runs.run(subject, new Seed(failedSeed.value() + runs), options);
+                FinishedRun run = Runs.run(subject, new Seed(failedSeed.value() + runs + 1), options);
+                runs++;
                 failed += Signature.fails(run.result(), check) ? 1 : 0;
                 events += run.result().extent().events();
             } catch (RuntimeException | Error crash) {

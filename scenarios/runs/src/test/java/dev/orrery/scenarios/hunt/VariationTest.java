@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
@@ -19,7 +20,9 @@ import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.fault.Trigger;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.Load;
+import dev.orrery.sim.workload.shared.GrowSet;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -372,10 +375,10 @@ final class VariationTest {
     }
 
     @Test
-    void serverThatJoinsHasADeadlineOnlyAtTheDefaultCapacity() {
+    void serverThatJoinsHasADeadlineUnlessTheCapacityIsLower() {
         assertEquals(
-                List.of(false, true),
-                Stream.of(1, 64)
+                List.of(false, true, true),
+                Stream.of(2, 64, 1000)
                         .map(batch -> variations(
                                 "raft-kv, options: {max-entries: " + batch + "}", "workload: {name: register}" + HEAL))
                         .map(all -> kinds(all.stream()
@@ -383,5 +386,24 @@ final class VariationTest {
                                         .toList())
                                 .contains("add-node"))
                         .toList());
+    }
+
+    @Test
+    void scopeListsTheOptionsThatFinalReadsKeepFixed() {
+        Scenario base = read("name: base\nsystem: raft-kv\nduration: 5s\nworkload: {name: register}" + HEAL);
+        WorkloadSpec own = base.workload();
+        GrowSet set = new GrowSet();
+        Scenario withFinalReads = base.withWorkload(new WorkloadSpec(
+                set,
+                own.load(),
+                own.only(),
+                own.timeout(),
+                own.keys(),
+                set.mix(),
+                Options.initial(set.options()),
+                own.zones(),
+                own.driver(),
+                own.planned()));
+        assertTrue(HuntScope.of(withFinalReads).fixed().containsAll(List.of("max-entries", "heartbeat")));
     }
 }

@@ -335,7 +335,7 @@ final class ShrinkerTest {
         });
         Subject subject = Subject.of(
                 Brittle.subject("all-of-it").scenario().withCriteria(List.of(crashing), List.of(), List.of()), "");
-        assertEquals(new FailureRate(0, 1), FailureRate.measure(subject, SEED, "unbroken", 2, Progress.NONE));
+        assertEquals(new FailureRate(0, 0), FailureRate.measure(subject, SEED, "unbroken", 2, Progress.NONE));
         ShrinkResult shrunk = shrink("all-of-it");
         assertFalse(new Oracle(shrunk.signature(), SEED, shrunk.run(), 1, Progress.NONE).fails(subject.scenario()));
     }
