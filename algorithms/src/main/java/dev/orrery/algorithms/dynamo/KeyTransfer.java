@@ -33,7 +33,7 @@ final class KeyTransfer {
     private static final long RETRY_NANOS = 10_000_000;
     private static final long MAX_RETRY_NANOS = 1_000_000_000;
 
-    /** The number of retries before the delay starts to double. A source usually needs only a moment to adopt the view. */
+    /** The number of retries before the delay starts to grow. A source usually needs only a moment to adopt the view. */
     private static final int QUICK_RETRIES = 10;
 
     private final Replica replica;
@@ -234,7 +234,9 @@ final class KeyTransfer {
         }
 
         private void retryLater() {
-            retryNanos = ++retries <= QUICK_RETRIES ? RETRY_NANOS : Math.min(2 * retryNanos, MAX_RETRY_NANOS);
+            // The delay stays a fraction of the time waited, so a transfer resumes soon after a short outage.
+            retryNanos =
+                    ++retries <= QUICK_RETRIES ? RETRY_NANOS : Math.min(retryNanos + retryNanos / 8, MAX_RETRY_NANOS);
             replica.host.after("fetch-again", retryNanos, this::send);
         }
     }

@@ -45,4 +45,11 @@ final class RingRegressionTest {
                   - {kill: {target: n3, disk: lose-unsynced, restart-after: 200ms}, at: 5900ms}
                 """);
     }
+
+    /** With a delay that doubled, one lost request after the heal stalled a transfer for 640 ms. */
+    @Test
+    void transferResumesSoonAfterAShortOutage() {
+        RunResult result = InlineScenarios.run(0x11C, Library.text("campaign/storage-storm"));
+        assertTrue(result.outcome().expected(), "seed 0x11C: " + result.outcome());
+    }
 }
