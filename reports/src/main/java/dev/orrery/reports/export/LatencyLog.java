@@ -18,23 +18,15 @@ import org.HdrHistogram.PackedHistogram;
  * The latencies of successful operations in HdrHistogram's log format 1.3: a histogram for each second of virtual time and each
  * kind of operation. The run begins at the epoch.
  */
-final class LatencyLog implements HistoryExporter {
+public final class LatencyLog {
     private static final int DIGITS = 3;
     private static final double MILLISECOND = 1_000_000;
     private static final long SECOND = 1_000_000_000;
 
-    @Override
-    public String name() {
-        return "hlog";
-    }
+    private LatencyLog() {}
 
-    @Override
-    public String description() {
-        return "latencies per second and operation type: HdrHistogram's log readers";
-    }
-
-    @Override
-    public void write(History history, String run, Writer out) throws IOException {
+    /** Writes the latencies of the successful operations. */
+    public static void write(History history, String run, Writer out) throws IOException {
         SortedMap<Long, SortedMap<String, Histogram>> seconds = new TreeMap<>();
         for (Operation operation : history.operations()) {
             if (operation.outcome() == Outcome.OK) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Mermaid sequence diagram, which GitHub and GitLab render in issues and pages. A message is drawn at its arrival or loss.
@@ -18,7 +19,7 @@ import java.util.Set;
  * <p>To be understood without knowing the run, the diagram shows only the last messages of the types that led to its end, and leaves
  * out others such as heartbeats.
  */
-final class MermaidDiagram implements TraceExporter {
+public final class MermaidDiagram {
 
     /** A placeholder for a note over all participants, which are not known until the end. */
     private static final String ACROSS_ALL = "\u0000";
@@ -29,24 +30,14 @@ final class MermaidDiagram implements TraceExporter {
     /** The number of messages in the chain of causes whose types are shown. */
     private static final int CAUSES = 6;
 
-    @Override
-    public String name() {
-        return "mermaid";
-    }
+    /** The number of messages among which the causes are searched. */
+    private static final int WINDOW_MESSAGES = 4_000;
 
-    @Override
-    public String description() {
-        return "a sequence diagram of the messages that led to a violation: Mermaid, which renders on GitHub"
-                + " and GitLab";
-    }
+    private MermaidDiagram() {}
 
-    @Override
-    public int messages() {
-        return 4_000;
-    }
-
-    @Override
-    public void write(TraceReader trace, Window window, Writer out) throws IOException {
+    /** Writes the trace up to a place, or else up to its first violation or its end. */
+    public static void write(TraceReader trace, Window.@Nullable Place place, Writer out) throws IOException {
+        Window window = Window.before(trace, place, WINDOW_MESSAGES);
         List<TraceEvent> events = new ArrayList<>();
         trace.read(window, events::add);
         Map<Long, TraceEvent> sent = selected(events);

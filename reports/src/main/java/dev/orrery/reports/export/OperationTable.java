@@ -10,20 +10,12 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** A table with a row for each operation. Times are virtual nanoseconds; latencies are measured from the intended start. */
-final class OperationTable implements HistoryExporter {
+public final class OperationTable {
 
-    @Override
-    public String name() {
-        return "csv";
-    }
+    private OperationTable() {}
 
-    @Override
-    public String description() {
-        return "comma-separated values with one row per operation: spreadsheets, DuckDB, pandas";
-    }
-
-    @Override
-    public void write(History history, String run, Writer out) throws IOException {
+    /** Writes all operations. */
+    public static void write(History history, Writer out) throws IOException {
         Csv csv = new Csv(
                 "operation",
                 "client",

@@ -12,23 +12,15 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.PackedHistogram;
 
 /** The latencies of successful operations by percentile, in milliseconds, in HdrHistogram's format. */
-final class PercentileTable implements HistoryExporter {
+public final class PercentileTable {
     private static final int DIGITS = 3;
     private static final int TICKS = 5;
     private static final double MILLISECOND = 1_000_000;
 
-    @Override
-    public String name() {
-        return "hgrm";
-    }
+    private PercentileTable() {}
 
-    @Override
-    public String description() {
-        return "latencies by percentile in ms: HdrHistogram's plotter";
-    }
-
-    @Override
-    public void write(History history, String run, Writer out) throws IOException {
+    /** Writes the latencies of the successful operations. */
+    public static void write(History history, Writer out) throws IOException {
         Histogram latencies = new PackedHistogram(DIGITS);
         for (Operation operation : history.operations()) {
             if (operation.outcome() == Outcome.OK) {

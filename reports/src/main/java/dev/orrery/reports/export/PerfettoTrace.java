@@ -12,34 +12,26 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A trace in the JSON Trace Event Format of ui.perfetto.dev and Chrome's about:tracing. Each node is a process with a track for
  * messages and one for roles. Messages are arrows, operations are spans of their client, and faults and violations are marks
  * across all tracks.
  */
-final class PerfettoTrace implements TraceExporter {
+public final class PerfettoTrace {
     private static final int CLUSTER = 0;
     private static final int MESSAGES = 1;
     private static final int ROLE = 2;
 
-    @Override
-    public String name() {
-        return "perfetto";
-    }
+    /** The number of messages up to a place that the tool shows well. */
+    private static final int WINDOW_MESSAGES = 10_000;
 
-    @Override
-    public String description() {
-        return "JSON trace events with an arrow for each message: ui.perfetto.dev, about:tracing";
-    }
+    private PerfettoTrace() {}
 
-    @Override
-    public int messages() {
-        return 0;
-    }
-
-    @Override
-    public void write(TraceReader trace, Window window, Writer out) throws IOException {
+    /** Writes the last part of the trace up to a place, or else the whole trace. */
+    public static void write(TraceReader trace, Window.@Nullable Place place, Writer out) throws IOException {
+        Window window = place == null ? Window.ALL : Window.before(trace, place, WINDOW_MESSAGES);
         new Writing(trace, out).write(window);
     }
 

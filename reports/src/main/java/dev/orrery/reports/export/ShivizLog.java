@@ -8,12 +8,13 @@ import java.io.Writer;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A log with vector clocks (Fidge, Mattern) for ShiViz: first the regular expression to parse it, then two lines for each event.
  * Clocks begin at 1 with a node's first event in the window.
  */
-final class ShivizLog implements TraceExporter {
+public final class ShivizLog {
     /** The maximum number of characters shown of a message's content. */
     private static final int MAX_BODY_CHARACTERS = 160;
 
@@ -22,23 +23,14 @@ final class ShivizLog implements TraceExporter {
             ^=== (?<trace>.*) ===$
             """;
 
-    @Override
-    public String name() {
-        return "shiviz";
-    }
+    /** The number of messages up to a place that the tool shows well. */
+    private static final int WINDOW_MESSAGES = 500;
 
-    @Override
-    public String description() {
-        return "a log with vector clocks: ShiViz";
-    }
+    private ShivizLog() {}
 
-    @Override
-    public int messages() {
-        return 500;
-    }
-
-    @Override
-    public void write(TraceReader trace, Window window, Writer out) throws IOException {
+    /** Writes the trace up to a place, or else up to its first violation or its end. */
+    public static void write(TraceReader trace, Window.@Nullable Place place, Writer out) throws IOException {
+        Window window = Window.before(trace, place, WINDOW_MESSAGES);
         out.write(HEAD);
         out.write("=== " + trace.scenario() + " seed " + trace.seed() + " ===\n");
         Map<String, Map<String, Object>> clocks = new HashMap<>();

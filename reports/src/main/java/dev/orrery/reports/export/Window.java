@@ -1,5 +1,6 @@
 package dev.orrery.reports.export;
 
+import dev.orrery.scenarios.invocation.UsageException;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,10 +45,9 @@ public record Window(long first, long last) {
      * Returns a window with the last messages before a place.
      *
      * @param place null for the first violation, or the end of a trace without one
-     * @throws NoSuchPlaceException if the trace has no such place
+     * @throws UsageException if the trace has no such place
      */
-    static Window before(TraceReader trace, @Nullable Place place, int messages)
-            throws IOException, NoSuchPlaceException {
+    static Window before(TraceReader trace, @Nullable Place place, int messages) throws IOException {
         Deque<Long> sent = new ArrayDeque<>();
         long[] found = {0, 0, 0};
         trace.read(ALL, event -> {
@@ -68,7 +68,7 @@ public record Window(long first, long last) {
             found[0] = here ? event.id() : 0;
         });
         if (found[0] == 0 && place != null) {
-            throw new NoSuchPlaceException(
+            throw new UsageException(
                     place.violation()
                             ? "the run has no violation " + place.number() + ", only " + found[1]
                             : place.unit().equals("step")

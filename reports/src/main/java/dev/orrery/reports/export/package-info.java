@@ -1,6 +1,5 @@
 /**
- * Exports of runs for other tools. A {@link dev.orrery.reports.export.TraceExporter} is written from a trace, a
- * {@link dev.orrery.reports.export.HistoryExporter} from the history of client operations.
+ * Exports of runs for other tools. Each is written from a trace or from the history of client operations.
  */
 @NullMarked
 package dev.orrery.reports.export;

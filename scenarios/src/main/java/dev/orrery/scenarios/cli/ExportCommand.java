@@ -145,7 +145,7 @@ final class ExportCommand extends Subcommand {
                 around,
                 display.ofRun());
         write(out -> {
-            format.write(exported, out);
+            format.exporter().write(exported, out);
             display.end();
         });
         return ExitCode.OK;

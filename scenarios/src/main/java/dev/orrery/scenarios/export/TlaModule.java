@@ -13,22 +13,13 @@ import java.util.List;
  * The format {@code tla}: a TLA+ module that defines {@code Trace}, the sequence of the steps of a run, so that TLC can check the run
  * against a specification. The first {@link TlaTrace} that describes the system is written.
  */
-final class TlaModule implements RunFormat {
+final class TlaModule {
     /** The number of events kept in memory; a recorder reads each one when it happens. */
     private static final int EVENTS = 1 << 14;
 
-    @Override
-    public String name() {
-        return "tla";
-    }
+    private TlaModule() {}
 
-    @Override
-    public String description() {
-        return "TLA+, a module with the steps of a run of Raft as in raft.tla, or of transactions as in TCommit.tla: TLC";
-    }
-
-    @Override
-    public void write(ExportedRun run, Writer out) throws IOException, NotDeterministicException {
+    static void write(ExportedRun run, Writer out) throws IOException, NotDeterministicException {
         // A database may use Raft for its groups or locks.
         List<TlaTrace> traces = List.of(new TransactionTrace(), new RaftTrace());
         Observer recorders =

@@ -54,6 +54,7 @@ final class TraceFormatsTest {
         try {
             RunFormat.named(format)
                     .orElseThrow()
+                    .exporter()
                     .write(new ExportedRun(null, subject, new Seed(1), null, null, Progress.NONE), out);
         } catch (UsageException | NotDeterministicException unexpected) {
             throw new AssertionError(unexpected);
