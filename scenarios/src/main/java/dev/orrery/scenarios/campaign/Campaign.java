@@ -26,11 +26,9 @@ import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -249,7 +247,7 @@ public final class Campaign {
      * The order of the runs: some seeds of the first scenario, as many of the next, and so on; then the following
      * seeds, with more of each scenario in every further round.
      */
-    static final class Batches implements Iterator<Batch> {
+    static final class Batches {
         /** The number of seeds of each scenario, by round. Most bugs show in the first seeds of some scenario, so each has its turn early. */
         private static final List<Long> SIZES = List.of(2L, 6L, 12L, 40L, 80L, 160L, 320L);
 
@@ -276,25 +274,16 @@ public final class Campaign {
             this.turns = turns;
             remaining = range.skipped();
             while (remaining > 0) {
-                take();
+                next();
             }
             remaining = range.runs();
         }
 
-        @Override
-        public boolean hasNext() {
+        boolean hasNext() {
             return remaining > 0;
         }
 
-        @Override
-        public Batch next() {
-            if (!hasNext()) {
-                throw new NoSuchElementException("all runs were returned");
-            }
-            return take();
-        }
-
-        private Batch take() {
+        Batch next() {
             int weight = weights.applyAsInt(turns.get(scenario).scenario());
             long first = firstSeed * weight + taken;
             long count = Math.min(size * weight - taken, remaining);

@@ -11,8 +11,8 @@ import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -142,11 +142,6 @@ public final class Differences {
     }
 
     private Keyspace keyspace(NodeId server) {
-        DynamoServer process = servers.get(server);
-        if (process == null) {
-            throw new IllegalArgumentException(
-                    "unknown server " + server + "; servers: " + new TreeMap<>(servers).keySet());
-        }
-        return process.storage().keyspace();
+        return Objects.requireNonNull(servers.get(server)).storage().keyspace();
     }
 }

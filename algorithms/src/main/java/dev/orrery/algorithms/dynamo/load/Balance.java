@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.dynamo.load;
 
 import dev.orrery.algorithms.dynamo.DynamoOptions;
+import dev.orrery.sim.exhibit.Exhibit.Expected;
 
 /**
  * The expected number of partitions per server, and bounds on the deviation.
@@ -9,19 +10,12 @@ import dev.orrery.algorithms.dynamo.DynamoOptions;
  * CV² = (N - 1) / (NV + 1), and the share of which it holds replicas has an R-th of that. The division into Q partitions adds
  * at most as much as if each partition were assigned at random: CV² = (N - R) / (QR). With N = 10, V = 64, Q = 256 and R = 3,
  * both together are 11.8 %. Simulated rings vary by 8 %, since partitions end at equal distances.
+ *
+ * @param mean the mean number of partitions per server, or the mean of another amount
+ * @param variation the squared coefficient of variation of the amounts
  */
-public final class Balance {
+public record Balance(double mean, double variation, int servers) {
     private static final int BISECTION_STEPS = 60;
-
-    private final double mean;
-    private final double variation;
-    private final int servers;
-
-    private Balance(double mean, double variation, int servers) {
-        this.mean = mean;
-        this.variation = variation;
-        this.servers = servers;
-    }
 
     /**
      * Returns the balance expected of the servers of one zone, or of all without zones.
@@ -34,21 +28,6 @@ public final class Balance {
         double onRing = (n - 1) / (n * options.vnodes() + 1) / replicas;
         double byPartition = (n - replicas) / (options.partitions() * replicas);
         return new Balance(options.partitions() * replicas / n, onRing + byPartition, servers);
-    }
-
-    /**
-     * Returns the balance of other amounts than partitions.
-     *
-     * @param mean the mean amount per server
-     * @param variation the squared coefficient of variation of the amounts
-     */
-    public static Balance of(double mean, double variation, int servers) {
-        return new Balance(mean, variation, servers);
-    }
-
-    /** The mean number of partitions per server. */
-    public double mean() {
-        return mean;
     }
 
     /**
@@ -89,5 +68,12 @@ public final class Balance {
             }
         }
         return far;
+    }
+
+    /** Returns the expected range of a chart whose bars have some mean. */
+    public Expected around(double barMean) {
+        return new Expected(
+                "mean, and range covering at least 99 % of rings",
+                barMean, barMean * low(0.01) / mean, barMean * high(0.01) / mean);
     }
 }

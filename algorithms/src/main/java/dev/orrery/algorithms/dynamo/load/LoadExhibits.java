@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The charts of a {@link LoadRecorder}. */
 final class LoadExhibits {
-    /** The probability that a ring has a server outside the expected range. */
-    private static final double CHANCE = 0.01;
 
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -39,7 +37,7 @@ final class LoadExhibits {
         this.recorder = recorder;
         this.members = recorder.up();
         members.keySet()
-                .retainAll(recorder.table().view().members().stream()
+                .retainAll(recorder.latest().view().members().stream()
                         .map(Member::node)
                         .toList());
     }
@@ -86,16 +84,14 @@ final class LoadExhibits {
 
     /** Returns the expected range around a mean; null if servers differ in weight or zones in size, since then it differs by server. */
     private @Nullable Expected around(double mean) {
-        List<List<NodeId>> zones = recorder.table().groups();
+        List<List<NodeId>> zones = recorder.latest().groups();
         int size = zones.get(0).size();
-        if (recorder.table().hasWeights() || zones.stream().anyMatch(zone -> zone.size() != size)) {
+        if (recorder.latest().hasWeights() || zones.stream().anyMatch(zone -> zone.size() != size)) {
             return null;
         }
         DynamoOptions options = members.values().iterator().next().options();
-        Balance balance = Balance.of(size, (double) options.replicas() / zones.size(), options);
-        return new Expected(
-                "mean, and range covering at least 99 % of rings",
-                mean, mean * balance.low(CHANCE) / balance.mean(), mean * balance.high(CHANCE) / balance.mean());
+        return Balance.of(size, (double) options.replicas() / zones.size(), options)
+                .around(mean);
     }
 
     /** Returns a chart of the request rates of all servers. The range is that of keys; requests to random servers vary less. */

@@ -114,7 +114,7 @@ public final class LoadRecorder implements Observer {
         tables.add(next);
     }
 
-    private PartitionTable latest() {
+    PartitionTable latest() {
         return tables.get(tables.size() - 1);
     }
 
@@ -277,10 +277,6 @@ public final class LoadRecorder implements Observer {
 
     List<MembershipChange> changes() {
         return changes;
-    }
-
-    PartitionTable table() {
-        return latest();
     }
 
     Takeover takeover() {

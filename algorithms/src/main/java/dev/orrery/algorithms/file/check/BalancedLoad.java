@@ -149,7 +149,7 @@ public final class BalancedLoad extends FileInvariant {
         double onRing = (n - 1) / (n * options.vnodes() + 1) / copies;
         // The mean of the squared sizes is 1 + c² times the square of their mean.
         double byBlocks = bytes == 0 ? 0 : squares * n / (bytes * bytes);
-        return Balance.of(blocks == 0 ? 0 : bytes / n, onRing + byBlocks, servers.size());
+        return new Balance(blocks == 0 ? 0 : bytes / n, onRing + byBlocks, servers.size());
     }
 
     @Override

@@ -21,8 +21,6 @@ final class CopiesRestored extends FileInvariant {
     private Map<BlockId, Long> incomplete = new LinkedHashMap<>();
 
     private final MissingCopies missing = new MissingCopies(state());
-    private boolean isHealed;
-    private long within;
     private long blocks;
     /** The time of the first look after the heal, in nanoseconds. */
     private long firstLook = Long.MAX_VALUE;
@@ -41,13 +39,6 @@ final class CopiesRestored extends FileInvariant {
             missing.sample(server.now());
         }
         return null;
-    }
-
-    @Override
-    public void healed(List<NodeId> nodes, long withinNanos) {
-        isHealed = true;
-        within = withinNanos;
-        incomplete.clear();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.file.Namespace;
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,11 @@ abstract class FileInvariant implements Invariant {
 
     private final FileSystemState state = new FileSystemState();
     private long skipped;
+
+    boolean isHealed;
+
+    /** The nanoseconds that the heal allows for the recovery. */
+    long within;
 
     /** Checks the file system; returns the violation, or null. */
     abstract @Nullable String check(Namespace names, Map<NodeId, BlockServer> disks);
@@ -67,5 +73,11 @@ abstract class FileInvariant implements Invariant {
     /** Returns the disks that count at the end of the run; by default all, including those of servers that are down. */
     Map<NodeId, BlockServer> disksAtEnd() {
         return state.disks();
+    }
+
+    @Override
+    public void healed(List<NodeId> nodes, long withinNanos) {
+        isHealed = true;
+        within = withinNanos;
     }
 }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 final class NoLostFile extends FileInvariant {
     static final String NAME = "no-lost-file";
 
-    private boolean isHealed;
     private boolean hadData;
     private String evidence = "";
 
@@ -66,11 +65,6 @@ final class NoLostFile extends FileInvariant {
     @Override
     Map<NodeId, BlockServer> disksAtEnd() {
         return isHealed ? state().running() : state().disks();
-    }
-
-    @Override
-    public void healed(List<NodeId> nodes, long withinNanos) {
-        isHealed = true;
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.orrery.sim.time.Durations;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,8 +34,6 @@ final class NoOrphans extends FileInvariant {
     private @Nullable NodeId timekeeper;
 
     private long nextLook = Long.MIN_VALUE;
-    private boolean isHealed;
-    private long within;
     private long checked;
     private boolean hadBlocks;
     /** By server: the time of the first look after the heal, by its clock. */
@@ -47,13 +44,6 @@ final class NoOrphans extends FileInvariant {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public void healed(List<NodeId> nodes, long withinNanos) {
-        isHealed = true;
-        within = withinNanos;
-        orphans.clear();
     }
 
     /** Looks once in each grace period. Between rarer looks, a block may have been added to a file and removed again. */

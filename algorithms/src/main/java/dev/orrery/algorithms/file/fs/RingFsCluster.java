@@ -145,7 +145,7 @@ final class RingFsCluster implements Cluster {
     /** Explains the outages of the metadata servers, and names the block servers that did not run. */
     @Override
     public StallReason stallReason() {
-        StallReason metadata = new LeaderStallReason(leadership);
+        StallReason metadata = new LeaderStallReason(leadership, group);
         return (from, to) -> {
             String stopped = leadership.conditions().stopped(blockServers, from, to);
             boolean hasQuorum = leadership.conditions().withoutQuorum(group, group.size() / 2 + 1, from, to) == null;

@@ -25,15 +25,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
+import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A recorder of the load of all block servers. It does not influence the run. */
 public final class FileLoad implements Observer {
     private static final double MEGABYTE = 1e6;
     private static final double NANOS_PER_SECOND = 1e9;
-    /** The probability that a ring has a server outside the expected range. */
-    private static final double CHANCE = 0.01;
 
     private final FileSystemState state = new FileSystemState();
     private final MissingCopies missing = new MissingCopies(state);
@@ -188,13 +186,13 @@ public final class FileLoad implements Observer {
                 "Data on each block server at the end",
                 "MB",
                 running,
-                node -> running.get(node) == null ? Double.NaN : store(running, node) / MEGABYTE));
+                (node, server) -> server.store().bytes() / MEGABYTE));
         exhibits.add(bars(
                 "requests",
                 "Requests for blocks to each server while it was up",
                 "requests per second",
                 running,
-                node -> rate(node, running.get(node))));
+                this::rate));
         exhibits.add(new Curves(
                 "missing-copies",
                 "Under-replicated blocks, counting running servers only",
@@ -232,31 +230,27 @@ public final class FileLoad implements Observer {
         return exhibits;
     }
 
-    private static double store(Map<NodeId, BlockServer> running, NodeId node) {
-        BlockServer server = running.get(node);
-        return server == null ? 0 : server.store().bytes();
-    }
-
-    private double rate(NodeId node, @Nullable BlockServer server) {
+    private double rate(NodeId node, BlockServer server) {
         long now = simulation == null ? 0 : simulation.now();
-        long requests = earlierRequests.getOrDefault(node, 0L) + (server == null ? 0 : server.requests());
+        long requests = earlierRequests.getOrDefault(node, 0L) + server.requests();
         long uptime = earlierUptime.getOrDefault(node, 0L) + now - bootedAt.getOrDefault(node, now);
         return uptime == 0 ? Double.NaN : requests * NANOS_PER_SECOND / uptime;
     }
 
     /** Returns a bar for each server, with the range that the theory of the ring expects. */
     private static Exhibit bars(
-            String name, String title, String unit, Map<NodeId, BlockServer> running, ToDoubleFunction<NodeId> value) {
-        List<Double> values =
-                running.keySet().stream().map(node -> value.applyAsDouble(node)).toList();
+            String name,
+            String title,
+            String unit,
+            Map<NodeId, BlockServer> running,
+            ToDoubleBiFunction<NodeId, BlockServer> value) {
+        List<Double> values = running.entrySet().stream()
+                .map(each -> value.applyAsDouble(each.getKey(), each.getValue()))
+                .toList();
         double mean = values.stream().mapToDouble(each -> each).average().orElse(0);
         Balance balance = BalancedLoad.expected(running.values());
         boolean isComparable = balance.mean() > 0 && running.values().stream().noneMatch(BlockServer::isInZone);
-        Expected expected = isComparable
-                ? new Expected(
-                        "mean, and range covering at least 99 % of rings",
-                        mean, mean * balance.low(CHANCE) / balance.mean(), mean * balance.high(CHANCE) / balance.mean())
-                : null;
+        Expected expected = isComparable ? balance.around(mean) : null;
         return new Bars(
                 name,
                 title,

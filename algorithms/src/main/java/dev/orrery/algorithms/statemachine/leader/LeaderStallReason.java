@@ -17,11 +17,6 @@ public final class LeaderStallReason implements StallReason {
     private final Collection<NodeId> voters;
     private final int quorum;
 
-    /** Creates an explanation for a cluster in which a majority of all servers elects the leader. */
-    public LeaderStallReason(Leadership leadership) {
-        this(leadership, leadership.servers().keySet());
-    }
-
     /** Creates an explanation for a cluster in which a majority of some servers elects the leader. */
     public LeaderStallReason(Leadership leadership, Collection<NodeId> voters) {
         this(leadership, voters, voters.size() / 2 + 1);

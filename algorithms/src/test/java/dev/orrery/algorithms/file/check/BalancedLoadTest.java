@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 final class BalancedLoadTest {
     @Test
     void serverWithMostOfTheDataIsReported() {
-        Balance expected = Balance.of(4e6, 0.01, 3);
+        Balance expected = new Balance(4e6, 0.01, 3);
         LongSummaryStatistics bytes =
                 LongStream.of(1_000_000, 1_000_000, 10_000_000).summaryStatistics();
         String violation = String.valueOf(new BalancedLoad().compare(bytes, expected, expected));

@@ -79,12 +79,12 @@ public record CausalPast(
         BitSet inside = influences(trace, apex, found);
         Set<Long> named = messagesOfNamed(trace, apex);
         Map<String, Integer> messages = new TreeMap<>();
-        Map<String, Boolean> nodes = new TreeMap<>();
+        Set<String> nodes = new TreeSet<>();
         List<Event> landmarks = new ArrayList<>();
         for (long event = trace.first(); event <= apex; event++) {
             boolean influence = inside.get(position(trace, event));
             if (influence && !trace.node(event).isEmpty()) {
-                nodes.put(trace.node(event), true);
+                nodes.add(trace.node(event));
             }
             if (influence && trace.kind(event) == TraceKind.SEND) {
                 messages.merge(trace.sends(event), 1, Integer::sum);

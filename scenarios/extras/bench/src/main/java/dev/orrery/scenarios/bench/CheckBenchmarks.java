@@ -36,22 +36,16 @@ final class CheckBenchmarks {
     /** Histories with their correct verdicts. */
     private record Cases(Map<History, Outcome> verdicts) {
         static Cases of(History history, Outcome verdict) {
-            Map<History, Outcome> verdicts = new LinkedHashMap<>();
-            verdicts.put(history, verdict);
-            return new Cases(verdicts);
+            return new Cases(Map.of(history, verdict));
         }
 
         Work checked(HistoryCheck check) {
             List<Map.Entry<History, Outcome>> cases = new ArrayList<>(verdicts.entrySet());
-            int[] next = {0};
-            return events -> {
-                for (long i = 0; i < events; i++) {
-                    Map.Entry<History, Outcome> one = cases.get(next[0]);
-                    next[0] = (next[0] + 1) % cases.size();
-                    require(one.getValue(), check.check(one.getKey()));
-                }
-                return events;
-            };
+            return SweepBenchmarks.bySeed(number -> {
+                Map.Entry<History, Outcome> one = cases.get((int) (number % cases.size()));
+                require(one.getValue(), check.check(one.getKey()));
+                return 1;
+            });
         }
 
         Work pass() {
