@@ -126,8 +126,8 @@ final class FailedRun {
         add("  report  "
                 + page(subject, seed, base, method.command(seed), thread).toUri());
         if (hasTimeToShrink(System.nanoTime() - begin)) {
-            Optional<ShrinkResult> shrunk = Shrinker.shrink(
-                    subject, seed, Shrinker.DEFAULT_MAX_RUNS, Shrinker.Listener.of(limited(thread, shrinkNanos)));
+            Optional<ShrinkResult> shrunk =
+                    Shrinker.shrink(subject, seed, Shrinker.DEFAULT_MAX_RUNS, limited(thread, shrinkNanos));
             if (shrunk.isPresent()) {
                 describe(shrunk.get(), code, base, thread);
             }

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.campaign;
 
-import dev.orrery.algorithms.mutant.Mutant;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.corpus.SavedCase;
@@ -41,8 +40,7 @@ public record MutantSearch(
         if (correct) {
             return List.of(Mutants.NONE);
         }
-        return family.mutants().stream()
-                .<String>map(Mutant::code)
+        return family.codes().stream()
                 .filter(code -> codes.isEmpty() || codes.contains(code))
                 .filter(code -> base == null || Campaign.canPlant(code, base))
                 .toList();
@@ -66,10 +64,7 @@ public record MutantSearch(
     private @Nullable ShrinkResult shrunk(CampaignResult.Failure failure, Progress progress) {
         int maxRuns = shrink ? Shrinker.DEFAULT_MAX_RUNS : QUICK_MAX_RUNS;
         Optional<ShrinkResult> shrunk = Shrinker.shrink(
-                failure.subject(),
-                failure.seed(),
-                maxRuns,
-                Shrinker.Listener.of(Progress.NONE.cancelledWhen(progress::isCancelled)));
+                failure.subject(), failure.seed(), maxRuns, Progress.NONE.cancelledWhen(progress::isCancelled));
         // A smaller case may fail for another reason, such as too few servers.
         return shrunk.filter(small ->
                         correct || !Campaign.failsWithoutBug(small.subject().scenario(), small.seed()))

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.cli.options.SchedulerOptions;
@@ -102,23 +101,8 @@ final class ShrinkCommand extends Subcommand {
             ProgressDisplay display = new ProgressDisplay(output.err(), !output.isDetailed(), Terminal.isError());
             Progress progress =
                     interruption.cancelling(display.ofSearch("runs")).cancelledWhen(budget.begin());
-            Optional<ShrinkResult> shrunk =
-                    Shrinker.shrink(argument.subject(), argument.seed(), budget.runs(), new Shrinker.Listener() {
-                        @Override
-                        public void report(long runs, long maxRuns) {
-                            progress.report(runs, maxRuns);
-                        }
-
-                        @Override
-                        public boolean isCancelled() {
-                            return progress.isCancelled();
-                        }
-
-                        @Override
-                        public void reduced(String dimension, int runs, Scenario soFar) {
-                            display.showReduction(dimension, soFar);
-                        }
-                    });
+            Optional<ShrinkResult> shrunk = Shrinker.shrink(
+                    argument.subject(), argument.seed(), budget.runs(), progress, display::showReduction);
             display.end();
             String name = argument.subject().scenario().name();
             if (shrunk.isEmpty()) {

@@ -69,10 +69,7 @@ final class DebuggingBenchmarkTest {
                         .withHunt(find.varied()),
                 find.seed());
         return SavedCase.text(Shrinker.shrink(
-                        Campaign.subject(drawn, find.code()),
-                        find.seed(),
-                        Shrinker.DEFAULT_MAX_RUNS,
-                        Shrinker.Listener.NONE)
+                        Campaign.subject(drawn, find.code()), find.seed(), Shrinker.DEFAULT_MAX_RUNS, Progress.NONE)
                 .orElseThrow());
     }
 

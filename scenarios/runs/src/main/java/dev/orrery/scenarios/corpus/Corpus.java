@@ -47,7 +47,7 @@ public final class Corpus {
      * @throws FolderException if the file cannot be written
      */
     public Optional<Path> save(Subject subject, Seed seed, int maxRuns, Progress progress) throws FolderException {
-        Optional<ShrinkResult> shrunk = Shrinker.shrink(subject, seed, maxRuns, Shrinker.Listener.of(progress));
+        Optional<ShrinkResult> shrunk = Shrinker.shrink(subject, seed, maxRuns, progress);
         if (shrunk.isEmpty()) {
             return Optional.empty();
         }

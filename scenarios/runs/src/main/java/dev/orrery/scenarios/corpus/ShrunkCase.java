@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.corpus;
 
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
@@ -48,7 +47,7 @@ public record ShrunkCase(String scenario, ShrinkResult shrunk, Path file) {
             return false;
         }
         try {
-            SavedCase earlier = SavedCase.read(file.toString(), TextFile.read(file));
+            SavedCase earlier = Corpus.read(file);
             return earlier.subject() != null
                     && Shrinker.size(earlier.subject(), earlier.seed(), shrunk.signature())
                             .filter(size -> size.decisions() < shrunk.after().decisions())

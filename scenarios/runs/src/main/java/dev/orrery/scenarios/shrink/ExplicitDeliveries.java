@@ -10,7 +10,7 @@ import java.util.List;
  * Replaces random deliveries by explicit ones, and then removes those that the failure does not need: their messages
  * have the median latency.
  */
-final class ExplicitDeliveries implements Reduction {
+final class ExplicitDeliveries {
     /**
      * The maximum number of explicit deliveries; with more, a scenario is not easier to read than with a random
      * network.
@@ -20,13 +20,9 @@ final class ExplicitDeliveries implements Reduction {
     /** The maximum number of messages to try; with more, it takes too many runs to find those that matter. */
     private static final int MAX_TRIED = 5_000;
 
-    @Override
-    public String dimension() {
-        return "deliveries";
-    }
+    private ExplicitDeliveries() {}
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         List<Delivery> all = scenario.network().deliveries();
         NetworkConfig reliable = SimplerNetwork.reliable(scenario.network());
         boolean random = RunSize.hasRandomDeliveries(scenario);
@@ -67,7 +63,6 @@ final class ExplicitDeliveries implements Reduction {
     }
 
     private static Scenario with(Scenario scenario, NetworkConfig reliable, List<Delivery> explicit) {
-        return scenario.withNetwork(new NetworkConfig(
-                reliable.latency(), reliable.loss(), reliable.duplicate(), reliable.distances(), explicit));
+        return scenario.withNetwork(reliable.withDeliveries(explicit));
     }
 }

@@ -4,17 +4,13 @@ import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.Scenario;
 
 /** Removes clients. The remaining ones keep their request rate. */
-final class FewerClients implements Reduction {
+final class FewerClients {
     /** Up to this number of clients, each number is tried; above it, the number is halved repeatedly. */
     private static final int MAX_TRIED_EACH = 4;
 
-    @Override
-    public String dimension() {
-        return "clients";
-    }
+    private FewerClients() {}
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         int clients = scenario.workload().load().clients();
         for (int fewer = 1; fewer < clients && fewer <= MAX_TRIED_EACH; fewer++) {
             Scenario candidate = NodeRemoval.withClients(scenario, fewer);

@@ -8,14 +8,11 @@ import java.util.List;
 import java.util.Objects;
 
 /** Removes faults. If the fault that adds a node is removed, so are all faults of that node. */
-final class FewerFaults implements Reduction {
-    @Override
-    public String dimension() {
-        return "faults";
-    }
+final class FewerFaults {
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    private FewerFaults() {}
+
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         List<PlannedFault> least =
                 DeltaDebugging.least(scenario.faults().faults(), faults -> oracle.fails(with(scenario, faults)));
         return with(scenario, least);

@@ -20,20 +20,16 @@ import java.util.function.Predicate;
  * Removes operations: first planned ones, then those of the load. Of these, it first keeps only those that the verdict names, or only those
  * on the same keys.
  */
-final class FewerOperations implements Reduction {
+final class FewerOperations {
     /** The maximum number of pairs of an operation and a message that are tried one by one. */
     private static final int MAX_PAIRS = 100;
 
     /** The number of operations up to which a deadlock keeps its whole load, with which even a plain run passes after the fix. */
     private static final int MAX_WHOLE_LOAD = 25;
 
-    @Override
-    public String dimension() {
-        return "operations";
-    }
+    private FewerOperations() {}
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         if (mayBlock(scenario)
                 && scenario.workload().only().isEmpty()
                 && oracle.run(scenario).history().size() <= MAX_WHOLE_LOAD) {
@@ -130,14 +126,9 @@ final class FewerOperations implements Reduction {
                 delivery.number() - 1,
                 delivery.after(),
                 delivery.again());
-        return scenario.withNetwork(new NetworkConfig(
-                network.latency(),
-                network.loss(),
-                network.duplicate(),
-                network.distances(),
-                network.deliveries().stream()
-                        .map(other -> other.equals(delivery) ? previous : other)
-                        .toList()));
+        return scenario.withNetwork(network.withDeliveries(network.deliveries().stream()
+                .map(other -> other.equals(delivery) ? previous : other)
+                .toList()));
     }
 
     private static Scenario with(Scenario scenario, List<OperationId> only) {

@@ -27,14 +27,11 @@ import java.util.function.UnaryOperator;
  * for another reason. Therefore an option is kept if resetting it makes another option unnecessary that was necessary
  * before.
  */
-final class FewerOptions implements Reduction {
-    @Override
-    public String dimension() {
-        return "options";
-    }
+final class FewerOptions {
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    private FewerOptions() {}
+
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         Scenario least = reduce(
                 scenario.system().provider().options(),
                 scenario.system().options(),

@@ -10,14 +10,11 @@ import java.util.List;
  * Removes servers, with everything that refers only to them. The remaining ones keep their names, and therefore their
  * random choices.
  */
-final class FewerServers implements Reduction {
-    @Override
-    public String dimension() {
-        return "servers";
-    }
+final class FewerServers {
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    private FewerServers() {}
+
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         if (scenario.system().provider() instanceof NativeSystem) {
             // Commands and options refer to servers by name and position, so the result would be a misconfigured
             // cluster.

@@ -13,8 +13,11 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,7 @@ final class Oracle {
     private static final long ADDITIONAL_EVENTS = 1_000_000;
 
     private final Signature wanted;
+    private final Scenario origin;
     private final Seed seed;
     private final long maxEvents;
     private final boolean needsSoundMajority;
@@ -56,7 +60,8 @@ final class Oracle {
      * @param maxRuns the maximum number of runs
      * @param progress receives the number of runs, and may cancel further ones
      */
-    Oracle(Signature wanted, Seed seed, FinishedRun original, int maxRuns, Progress progress) {
+    Oracle(Signature wanted, Scenario origin, Seed seed, FinishedRun original, int maxRuns, Progress progress) {
+        this.origin = origin;
         this.wanted = wanted;
         this.seed = seed;
         this.maxEvents = MAX_GROWTH * original.result().extent().events() + ADDITIONAL_EVENTS;
@@ -70,6 +75,10 @@ final class Oracle {
     /** Returns the failure to preserve. */
     Signature wanted() {
         return wanted;
+    }
+
+    Scenario origin() {
+        return origin;
     }
 
     /**
@@ -89,6 +98,23 @@ final class Oracle {
         boolean fails = run != null && isWanted(run) && isValid(subject);
         results.put(subject.sha256(), fails);
         return fails;
+    }
+
+    /** Returns the first candidate that differs from a scenario and still fails, or else that scenario. */
+    Scenario firstFailing(Scenario scenario, Stream<Scenario> candidates) {
+        return candidates
+                .filter(candidate -> !candidate.equals(scenario) && fails(candidate))
+                .findFirst()
+                .orElse(scenario);
+    }
+
+    /** Tries each change on the result of the earlier changes, and keeps the changes with which the scenario still fails. */
+    Scenario keepFailing(Scenario scenario, Function<Scenario, List<Scenario>> changes) {
+        Scenario least = scenario;
+        for (int change = 0; change < changes.apply(least).size(); change++) {
+            least = firstFailing(least, Stream.of(changes.apply(least).get(change)));
+        }
+        return least;
     }
 
     /** Runs a scenario that is known to fail. This does not count as a try. */

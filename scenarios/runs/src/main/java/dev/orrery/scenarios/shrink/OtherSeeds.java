@@ -7,7 +7,6 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.Timing;
-import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.workload.OperationId;
@@ -98,20 +97,16 @@ final class OtherSeeds {
      *
      * <p>This takes many runs, so it is done only if too many faults remain for the run to be understood.
      */
-    static final class WithoutOptionalFaults implements Reduction {
+    static final class WithoutOptionalFaults {
         /** The number of faults up to which a run is easy to understand. */
         static final int FEW_FAULTS = 3;
 
         /** The last seed to try, from 1. */
         private static final int SEEDS = 50;
 
-        @Override
-        public String dimension() {
-            return "another seed";
-        }
+        private WithoutOptionalFaults() {}
 
-        @Override
-        public Scenario reduce(Scenario scenario, Oracle oracle) {
+        static Scenario reduce(Scenario scenario, Oracle oracle) {
             List<PlannedFault> faults = scenario.faults().faults();
             for (int index = 0; index < faults.size() && faults.size() > FEW_FAULTS; index++) {
                 List<PlannedFault> remaining = new ArrayList<>(faults);
@@ -137,7 +132,7 @@ final class OtherSeeds {
      *
      * <p>This takes many short runs, so it is done only if the other reductions leave too much to read.
      */
-    static final class SmallerScenario implements Reduction {
+    static final class SmallerScenario {
         /** The number of decisions up to which a run is easy to understand. */
         private static final int FEW_DECISIONS = 30;
 
@@ -150,32 +145,16 @@ final class OtherSeeds {
         /** The pause to leave between faults, in nanoseconds: enough to elect a leader and execute operations. */
         private static final long MAX_PAUSE = 500_000_000;
 
-        private final NetworkConfig original;
+        private SmallerScenario() {}
 
-        /**
-         * Creates the reduction.
-         *
-         * @param origin the network of the original scenario, whose latencies are the most random; its explicit
-         *     deliveries are ignored, because they would apply to other messages with another seed
-         */
-        SmallerScenario(NetworkConfig origin) {
-            original = new NetworkConfig(
-                    origin.latency(), origin.loss(), origin.duplicate(), origin.distances(), List.of());
-        }
-
-        @Override
-        public String dimension() {
-            return "environment, under another seed";
-        }
-
-        @Override
-        public Scenario reduce(Scenario scenario, Oracle oracle) {
+        static Scenario reduce(Scenario scenario, Oracle oracle) {
             RunSize size = size(scenario, oracle);
             if (size.decisions() <= FEW_DECISIONS) {
                 return scenario;
             }
-            Scenario small =
-                    withEarlierFaults(withFewKeys(withFewClients(scenario))).withNetwork(original);
+            // The original latencies are the most random. Its deliveries would hit other messages with another seed.
+            Scenario small = withEarlierFaults(withFewKeys(withFewClients(scenario)))
+                    .withNetwork(oracle.origin().network().withDeliveries(List.of()));
             for (Scenario smaller : List.of(withFirstOperation(small), withAllOperations(small))) {
                 for (int seed = 1; seed <= SEEDS; seed++) {
                     Scenario candidate = smaller.withSeed(new Seed(seed));

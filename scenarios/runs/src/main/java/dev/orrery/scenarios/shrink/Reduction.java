@@ -1,17 +1,34 @@
 package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.Scenario;
+import java.util.function.BiFunction;
 
-/** Reduces a failing scenario in one dimension. */
-interface Reduction {
+/** The dimensions in which a failing scenario is reduced, in the order in which they are tried. */
+enum Reduction {
+    DURATION("duration", ShorterRun::reduce),
+    ORDER("order", SimplerSchedule::reduce),
+    FAULTS("faults", FewerFaults::reduce),
+    OPTIONAL_FAULTS("another seed", OtherSeeds.WithoutOptionalFaults::reduce),
+    OPTIONS("options", FewerOptions::reduce),
+    SERVERS("servers", FewerServers::reduce),
+    FAULT_DETAILS("fault targets, times and durations", SimplerFaults::reduce),
+    CLIENTS("clients", FewerClients::reduce),
+    CLOCKS_AND_DISKS("clocks and disks", SimplerClocksAndDisks::reduce),
+    WORKLOAD("workload", SimplerWorkload::reduce),
+    OPERATIONS("operations", FewerOperations::reduce),
+    NETWORK("network", SimplerNetwork::reduce),
+    DELIVERIES("deliveries", ExplicitDeliveries::reduce),
+    ENVIRONMENT("environment, under another seed", OtherSeeds.SmallerScenario::reduce),
+    SHAPES("servers, partitions and network, under another seed", SimplerShapes::reduce);
 
-    /** Returns the name of the dimension, such as {@code faults}. */
-    String dimension();
+    final String dimension;
 
-    /**
-     * Returns a smaller scenario that still fails, or the same one if none was found.
-     *
-     * @param scenario a failing scenario
-     */
-    Scenario reduce(Scenario scenario, Oracle oracle);
+    /** The search for a smaller scenario that still fails. It returns the same scenario if it finds none. */
+    @SuppressWarnings("ImmutableEnumChecker") // Each is a static method.
+    final BiFunction<Scenario, Oracle, Scenario> search;
+
+    Reduction(String dimension, BiFunction<Scenario, Oracle, Scenario> search) {
+        this.dimension = dimension;
+        this.search = search;
+    }
 }

@@ -6,17 +6,13 @@ import dev.orrery.scenarios.Scenario;
  * Shortens the run: to the violation if that ends it, or by binary search if the failure is only detected at the end of
  * the run.
  */
-final class ShorterRun implements Reduction {
+final class ShorterRun {
     /** The minimum duration, in nanoseconds: a run cannot have the duration 0. */
     private static final long MIN_DURATION = 1_000_000;
 
-    @Override
-    public String dimension() {
-        return "duration";
-    }
+    private ShorterRun() {}
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         // A rate or percentile of a shorter run could miss its limit even in a fixed system.
         boolean needsWholeRun = scenario.thresholds().stream()
                 .filter(threshold -> threshold.label().equals(oracle.wanted().check()))

@@ -12,14 +12,16 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
  * Shrinks a failing run to a minimal case.
  *
  * <pre>{@code
- * Optional<ShrinkResult> shrunk = Shrinker.shrink(subject, new Seed(1), 5_000, Shrinker.Listener.NONE);
+ * Optional<ShrinkResult> shrunk = Shrinker.shrink(subject, new Seed(1), 5_000, Progress.NONE);
  * }</pre>
  */
 public final class Shrinker {
@@ -27,27 +29,15 @@ public final class Shrinker {
     public static final int DEFAULT_MAX_RUNS = 5_000;
 
     /** The reductions in their order: first those that make the following runs short. */
-    private static final List<Reduction> REDUCTIONS = List.of(
-            new ShorterRun(),
-            new SimplerSchedule(),
-            new FewerFaults(),
-            new OtherSeeds.WithoutOptionalFaults(),
-            new FewerOptions(),
-            new FewerServers(),
-            new SimplerFaults(),
-            new FewerClients(),
-            new SimplerClocksAndDisks(),
-            new SimplerWorkload(),
-            new FewerOperations(),
-            new SimplerNetwork(),
-            new ExplicitDeliveries());
+    private static final List<Reduction> REDUCTIONS =
+            List.copyOf(EnumSet.range(Reduction.DURATION, Reduction.ENVIRONMENT));
 
     /** The reductions for a missed threshold. With other servers, options or load, even a fixed system could miss it. */
-    private static final List<Reduction> FOR_THRESHOLDS = List.of(new ShorterRun(), new FewerFaults());
+    private static final List<Reduction> FOR_THRESHOLDS = List.of(Reduction.DURATION, Reduction.FAULTS);
 
     /** The reductions for services, which run once because each run takes seconds. The test decides how long it needs. */
     private static final List<Reduction> FOR_SERVICES =
-            List.of(new FewerFaults(), new SimplerFaults(), new FewerFaults());
+            List.of(Reduction.FAULTS, Reduction.FAULT_DETAILS, Reduction.FAULTS);
 
     private static final int MAX_EVENTS = 1 << 20;
 
@@ -55,55 +45,34 @@ public final class Shrinker {
     private final Subject original;
     private final Scenario origin;
     private final int maxRuns;
-    private final Listener listener;
+    private final Progress progress;
+    private final BiConsumer<String, Scenario> reduced;
     private final List<ShrinkResult.Step> steps = new ArrayList<>();
 
-    /** Receives the progress of shrinking in runs, and its intermediate results. */
-    @FunctionalInterface
-    public interface Listener extends Progress {
-        /** Ignores everything, and never cancels. */
-        Listener NONE = (runs, maxRuns) -> {};
-
-        /**
-         * Receives the smallest failing scenario so far, after each reduction. By default ignored.
-         *
-         * @param dimension the dimension that was reduced
-         * @param runs the number of runs so far
-         */
-        default void reduced(String dimension, int runs, Scenario soFar) {}
-
-        /** Returns a listener to the progress only. */
-        static Listener of(Progress progress) {
-            return new Listener() {
-                @Override
-                public void report(long runs, long maxRuns) {
-                    progress.report(runs, maxRuns);
-                }
-
-                @Override
-                public boolean isCancelled() {
-                    return progress.isCancelled();
-                }
-            };
-        }
-    }
-
-    private Shrinker(Oracle oracle, Subject original, int maxRuns, Listener listener) {
+    private Shrinker(
+            Oracle oracle, Subject original, int maxRuns, Progress progress, BiConsumer<String, Scenario> reduced) {
         this.maxRuns = maxRuns;
         this.oracle = oracle;
         this.original = original;
         this.origin = original.scenario();
-        this.listener = listener;
+        this.progress = progress;
+        this.reduced = reduced;
     }
 
     /**
      * Shrinks a failing run.
      *
      * @param maxRuns the maximum number of runs
-     * @param listener receives the progress; if it cancels, the result is the smallest failing scenario so far
+     * @param progress receives the progress; if it cancels, the result is the smallest failing scenario so far
      * @return the result; empty if the run does not fail
      */
-    public static Optional<ShrinkResult> shrink(Subject given, Seed seed, int maxRuns, Listener listener) {
+    public static Optional<ShrinkResult> shrink(Subject given, Seed seed, int maxRuns, Progress progress) {
+        return shrink(given, seed, maxRuns, progress, (dimension, soFar) -> {});
+    }
+
+    /** Shrinks a run, and reports each reduced dimension with the smallest scenario so far. */
+    public static Optional<ShrinkResult> shrink(
+            Subject given, Seed seed, int maxRuns, Progress progress, BiConsumer<String, Scenario> reduced) {
         Scenario drawn = Variation.of(given.scenario(), seed);
         Subject subject = given.scenario().hunt() ? Subject.of(drawn, ScenarioWriter.write(drawn)) : given;
         FinishedRun first = Runs.run(subject, seed, RunOptions.DEFAULT);
@@ -111,8 +80,8 @@ public final class Shrinker {
         if (wanted.isEmpty()) {
             return Optional.empty();
         }
-        Oracle oracle = new Oracle(wanted.get(), seed, first, maxRuns, listener);
-        Shrinker shrinker = new Shrinker(oracle, subject, maxRuns, listener);
+        Oracle oracle = new Oracle(wanted.get(), subject.scenario(), seed, first, maxRuns, progress);
+        Shrinker shrinker = new Shrinker(oracle, subject, maxRuns, progress, reduced);
         return Optional.of(shrinker.shrink(first, seed));
     }
 
@@ -130,7 +99,7 @@ public final class Shrinker {
             }
             return result(first, least, seed);
         }
-        least = apply(new FewerFaults(), apply(new ShorterRun(), least));
+        least = apply(Reduction.FAULTS, apply(Reduction.DURATION, least));
         // A failure that needs more faults probably depends on many random choices.
         if (least.faults().faults().size() > OtherSeeds.WithoutOptionalFaults.FEW_FAULTS
                 && OtherSeeds.EarlierFailure.hasRandomFaults(origin)) {
@@ -164,11 +133,8 @@ public final class Shrinker {
             for (Reduction reduction : isThreshold() ? FOR_THRESHOLDS : REDUCTIONS) {
                 least = apply(reduction, least);
             }
-            if (!isThreshold()) {
-                least = apply(new OtherSeeds.SmallerScenario(origin.network()), least);
-            }
             if (least.equals(before)) {
-                least = apply(new SimplerShapes(), least);
+                least = apply(Reduction.SHAPES, least);
             }
         } while (!least.equals(before) && !oracle.endedEarly());
         return least;
@@ -180,13 +146,13 @@ public final class Shrinker {
     }
 
     private Scenario apply(Reduction reduction, Scenario scenario) {
-        Scenario smaller = reduction.reduce(scenario, oracle);
-        return smaller.equals(scenario) ? scenario : record(reduction.dimension(), smaller);
+        Scenario smaller = reduction.search.apply(scenario, oracle);
+        return smaller.equals(scenario) ? scenario : record(reduction.dimension, smaller);
     }
 
     private Scenario record(String dimension, Scenario smaller) {
         steps.add(new ShrinkResult.Step(dimension, oracle.runs()));
-        listener.reduced(dimension, oracle.runs(), smaller);
+        reduced.accept(dimension, smaller);
         return smaller;
     }
 
@@ -194,7 +160,7 @@ public final class Shrinker {
         Subject subject = original.with(least);
         Seed found = least.seed().orElse(seed);
         FinishedRun last = Runs.run(subject, found, RunOptions.DEFAULT.recording(new Recording.Last(MAX_EVENTS)));
-        Progress measuring = (done, total) -> listener.report(Math.min(maxRuns, oracle.runs() + done), maxRuns);
+        Progress measuring = (done, total) -> progress.report(Math.min(maxRuns, oracle.runs() + done), maxRuns);
         return new ShrinkResult(
                 oracle.wanted(),
                 found,
@@ -213,6 +179,6 @@ public final class Shrinker {
                         seed,
                         oracle.wanted().check(),
                         maxRuns,
-                        measuring.cancelledWhen(listener::isCancelled)));
+                        measuring.cancelledWhen(progress::isCancelled)));
     }
 }

@@ -8,22 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Simplifies clocks, disks and CPUs: exact clocks, disks with default or at least constant speed, and messages that take no time. */
-final class SimplerClocksAndDisks implements Reduction {
-    @Override
-    public String dimension() {
-        return "clocks and disks";
-    }
+final class SimplerClocksAndDisks {
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
-        Scenario least = scenario;
-        for (int change = 0; change < changes(least).size(); change++) {
-            Scenario candidate = changes(least).get(change);
-            if (!candidate.equals(least) && oracle.fails(candidate)) {
-                least = candidate;
-            }
-        }
-        return least;
+    private SimplerClocksAndDisks() {}
+
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
+        return oracle.keepFailing(scenario, SimplerClocksAndDisks::changes);
     }
 
     private static List<Scenario> changes(Scenario now) {

@@ -15,14 +15,11 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Simplifies each fault: fewer targets, a shorter duration, and an earlier, rounder time. */
-final class SimplerFaults implements Reduction {
-    @Override
-    public String dimension() {
-        return "fault targets, times and durations";
-    }
+final class SimplerFaults {
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    private SimplerFaults() {}
+
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         Scenario least = scenario.system().hasServices() ? scenario : allEarlier(scenario, oracle);
         for (int fault = 0; fault < scenario.faults().faults().size(); fault++) {
             least = simplify(least, fault, oracle);

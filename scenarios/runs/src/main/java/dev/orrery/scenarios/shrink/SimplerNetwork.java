@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Simplifies the network: without loss, duplicates or distances, and with constant latencies. */
-final class SimplerNetwork implements Reduction {
+final class SimplerNetwork {
     /** The median, as a share of 2<sup>64</sup>. */
     private static final long MEDIAN = 1L << 63;
 
@@ -19,22 +19,16 @@ final class SimplerNetwork implements Reduction {
     /** The 99th percentile, as a share of 2<sup>64</sup>. */
     private static final long P99 = Long.divideUnsigned(-1L, 100) * 99;
 
-    @Override
-    public String dimension() {
-        return "network";
-    }
+    private SimplerNetwork() {}
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
-        Scenario least = scenario;
-        for (int change = 0; change < changes(least.network()).size(); change++) {
-            NetworkConfig simpler = changes(least.network()).get(change);
-            Scenario candidate = NodeRemoval.withoutEmptyZones(least.withNetwork(simpler));
-            if (!simpler.equals(least.network()) && oracle.fails(candidate)) {
-                least = candidate;
-            }
-        }
-        return least;
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
+        return oracle.keepFailing(
+                scenario,
+                least -> changes(least.network()).stream()
+                        .map(simpler -> simpler.equals(least.network())
+                                ? least
+                                : NodeRemoval.withoutEmptyZones(least.withNetwork(simpler)))
+                        .toList());
     }
 
     private static List<NetworkConfig> changes(NetworkConfig now) {

@@ -10,28 +10,14 @@ import java.util.List;
  * Replaces the schedule by the order of time or, if the failure needs random priorities, reduces their depth and
  * window.
  */
-final class SimplerSchedule implements Reduction {
-    @Override
-    public String dimension() {
-        return "order";
-    }
+final class SimplerSchedule {
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
-        Scenario least = scenario;
-        boolean reduced = true;
-        while (reduced) {
-            reduced = false;
-            for (Schedule simpler : simpler(least.schedule())) {
-                Scenario candidate = least.withSchedule(simpler);
-                if (oracle.fails(candidate)) {
-                    least = candidate;
-                    reduced = true;
-                    break;
-                }
-            }
-        }
-        return least;
+    private SimplerSchedule() {}
+
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
+        Scenario simpler = oracle.firstFailing(
+                scenario, simpler(scenario.schedule()).stream().map(scenario::withSchedule));
+        return simpler.equals(scenario) ? scenario : reduce(simpler, oracle);
     }
 
     /** Returns the simpler schedules, the simplest first. */

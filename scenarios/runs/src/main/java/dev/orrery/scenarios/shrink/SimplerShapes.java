@@ -15,20 +15,16 @@ import java.util.function.BiFunction;
  * A reduction to three servers, to partitions that isolate one server, and to a network without random deliveries. Each of these changes
  * alters who wins a race, so it is tried together with other seeds.
  */
-final class SimplerShapes implements Reduction {
+final class SimplerShapes {
     static final int FEW_SERVERS = 3;
     private static final int MAX_SEEDS = 60;
 
     /** The limit on the events of the case times the number of seeds, which keeps the search short for a long case. */
     private static final long MAX_EVENTS = 100_000;
 
-    @Override
-    public String dimension() {
-        return "servers, partitions and network, under another seed";
-    }
+    private SimplerShapes() {}
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         if (scenario.system().isExternal() || !scenario.thresholds().isEmpty()) {
             return scenario;
         }
@@ -49,7 +45,7 @@ final class SimplerShapes implements Reduction {
                     candidate = candidate.withWorkload(candidate.workload().withOnly(List.of()));
                 }
                 if (oracle.fails(candidate)) {
-                    return new ShorterRun().reduce(candidate, oracle);
+                    return ShorterRun.reduce(candidate, oracle);
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.WorkloadSpec.Keys;
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.workload.Load;
@@ -13,28 +14,20 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Simplifies the workload: fewer keys, fewer kinds of operations, and requests at one constant rate. */
-final class SimplerWorkload implements Reduction {
+final class SimplerWorkload {
     /** The numbers of keys to try. */
     private static final List<Integer> KEY_COUNTS = List.of(1, 2, 4, 8);
 
     private static final Probability DEFAULT_HOT_SHARE = Probability.percent(80);
     private static final Rate DEFAULT_RATE = new Rate(100, 1_000_000_000L);
 
-    @Override
-    public String dimension() {
-        return "workload";
-    }
+    private SimplerWorkload() {}
 
-    @Override
-    public Scenario reduce(Scenario scenario, Oracle oracle) {
+    static Scenario reduce(Scenario scenario, Oracle oracle) {
         Scenario least = fewerKinds(fewerKeys(scenario, oracle), oracle);
-        for (Load load : simpler(least.workload().load())) {
-            Scenario candidate = least.withWorkload(least.workload().withLoad(load));
-            if (!load.equals(least.workload().load()) && oracle.fails(candidate)) {
-                return candidate;
-            }
-        }
-        return least;
+        Stream<WorkloadSpec> workloads =
+                simpler(least.workload().load()).stream().map(least.workload()::withLoad);
+        return oracle.firstFailing(least, workloads.map(least::withWorkload));
     }
 
     private static Scenario fewerKeys(Scenario scenario, Oracle oracle) {
@@ -50,13 +43,8 @@ final class SimplerWorkload implements Reduction {
             }
         }
         fewer.removeIf(each -> each.count() >= keys.count());
-        for (Keys candidate : fewer) {
-            Scenario smaller = scenario.withWorkload(scenario.workload().withKeys(candidate));
-            if (oracle.fails(smaller)) {
-                return smaller;
-            }
-        }
-        return scenario;
+        return oracle.firstFailing(
+                scenario, fewer.stream().map(scenario.workload()::withKeys).map(scenario::withWorkload));
     }
 
     /** Returns a uniform distribution over this number of keys. */

@@ -57,7 +57,7 @@ final class CorpusTest {
     @Test
     void differentFailuresOfOneCheckAndSeedAreSavedAsSeparateCases() throws Exception {
         Corpus corpus = new Corpus(folder);
-        ShrinkResult one = Shrinker.shrink(Brittle.subject("always"), new Seed(7), 1, Shrinker.Listener.NONE)
+        ShrinkResult one = Shrinker.shrink(Brittle.subject("always"), new Seed(7), 1, Progress.NONE)
                 .orElseThrow();
         ShrinkResult other = new ShrinkResult(
                 new Signature(one.signature().check(), "<node> is bent"),

@@ -38,8 +38,8 @@ final class SimilarRunsTest {
         faults: [{kill: {target: KILLED}, at: 1s}]
         checks: [mutual-exclusion]
         """.replace("KILLED", killed));
-        return SavedCase.text(Shrinker.shrink(subject, new Seed(1), 100, Shrinker.Listener.NONE)
-                .orElseThrow());
+        return SavedCase.text(
+                Shrinker.shrink(subject, new Seed(1), 100, Progress.NONE).orElseThrow());
     }
 
     /** Removes the bug, and sets an option of the original scenario. */

@@ -33,7 +33,7 @@ final class ShrinkerTest {
     private static final Seed SEED = new Seed(7);
 
     private static ShrinkResult shrink(Subject subject, Seed seed) {
-        return Shrinker.shrink(subject, seed, 2_000, Shrinker.Listener.NONE).orElseThrow();
+        return Shrinker.shrink(subject, seed, 2_000, Progress.NONE).orElseThrow();
     }
 
     private static ShrinkResult shrink(String flaw) {
@@ -110,7 +110,7 @@ final class ShrinkerTest {
                 heal: {at: 1ms, core: all, converge-within: 10ms}
                 checks: [availability]
                 """);
-        assertTrue(Shrinker.shrink(subject, SEED, 60, Shrinker.Listener.NONE)
+        assertTrue(Shrinker.shrink(subject, SEED, 60, Progress.NONE)
                         .orElseThrow()
                         .after()
                         .servers()
@@ -138,7 +138,7 @@ final class ShrinkerTest {
         Subject subject = slowToRecover("n4, n5");
         FinishedRun original = Runs.run(subject, SEED, RunOptions.LEAN);
         Signature wanted = Signature.of(original.result()).orElseThrow();
-        Oracle oracle = new Oracle(wanted, SEED, original, 10, Progress.NONE);
+        Oracle oracle = new Oracle(wanted, original.executedScenario(), SEED, original, 10, Progress.NONE);
         assertEquals("availability", wanted.check());
         assertTrue(oracle.fails(subject.scenario()));
         assertFalse(oracle.fails(slowToRecover("n3, n4, n5").scenario()));
@@ -173,7 +173,7 @@ final class ShrinkerTest {
 
     @Test
     void passingRunIsNotShrunk() {
-        assertEquals(Optional.empty(), Shrinker.shrink(Brittle.subject("silent"), SEED, 2_000, Shrinker.Listener.NONE));
+        assertEquals(Optional.empty(), Shrinker.shrink(Brittle.subject("silent"), SEED, 2_000, Progress.NONE));
     }
 
     @Test
@@ -194,7 +194,7 @@ final class ShrinkerTest {
 
     @Test
     void shrinkingStopsAtTheBudgetWithAFailingScenario() {
-        ShrinkResult shrunk = Shrinker.shrink(Brittle.subject("all-of-it"), SEED, 10, Shrinker.Listener.NONE)
+        ShrinkResult shrunk = Shrinker.shrink(Brittle.subject("all-of-it"), SEED, 10, Progress.NONE)
                 .orElseThrow();
         assertEquals(10, shrunk.runs());
         assertFalse(shrunk.atFixedPoint());
@@ -246,8 +246,7 @@ final class ShrinkerTest {
                 workload: {name: critical-section, clients: 2, think: 20ms, timeout: 20s}
                 heal: {at: 1s, converge-within: 1s}
                 """);
-        ShrinkResult shrunk =
-                Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE).orElseThrow();
+        ShrinkResult shrunk = Shrinker.shrink(subject, SEED, 300, Progress.NONE).orElseThrow();
         Subject fixed = Brittle.read(shrunk.subject().text().replace("L13", "none"));
         assertEquals(
                 Optional.empty(),
@@ -301,7 +300,7 @@ final class ShrinkerTest {
                 faults: [{kill: {target: {role: leader}, restart-after: 3s}, at: 3s}]
                 thresholds: {unavailable: "< 1200ms"}
                 """);
-        Scenario shrunk = Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE)
+        Scenario shrunk = Shrinker.shrink(subject, SEED, 300, Progress.NONE)
                 .orElseThrow()
                 .subject()
                 .scenario();
@@ -323,8 +322,7 @@ final class ShrinkerTest {
                 faults: [{kill: {target: {mode: all}}, at: 2s}]
                 thresholds: {%s}
                 """.formatted(threshold));
-        ShrinkResult shrunk =
-                Shrinker.shrink(subject, SEED, 300, Shrinker.Listener.NONE).orElseThrow();
+        ShrinkResult shrunk = Shrinker.shrink(subject, SEED, 300, Progress.NONE).orElseThrow();
         assertEquals(subject.scenario().duration(), shrunk.subject().scenario().duration(), "seed 7");
     }
 
@@ -337,6 +335,7 @@ final class ShrinkerTest {
                 Brittle.subject("all-of-it").scenario().withCriteria(List.of(crashing), List.of(), List.of()), "");
         assertEquals(new FailureRate(0, 0), FailureRate.measure(subject, SEED, "unbroken", 2, Progress.NONE));
         ShrinkResult shrunk = shrink("all-of-it");
-        assertFalse(new Oracle(shrunk.signature(), SEED, shrunk.run(), 1, Progress.NONE).fails(subject.scenario()));
+        assertFalse(new Oracle(shrunk.signature(), subject.scenario(), SEED, shrunk.run(), 1, Progress.NONE)
+                .fails(subject.scenario()));
     }
 }
