@@ -22,6 +22,7 @@ import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.listing.WordExplanation;
 import dev.orrery.scenarios.replay.UnreadableRunException;
 import dev.orrery.scenarios.rerun.StoredCounterexample;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.sim.random.Seed;
@@ -171,7 +172,11 @@ final class ExplainCommand extends Subcommand {
                     interruption
                             .cancelling(display.ofSearch("reruns"))
                             .cancelledWhen(() -> System.nanoTime() - started > nanos));
-            Optional<Explanation> explanation = explaining.explain(argument.subject(), argument.seed());
+            RunResult recorded = argument.recorded();
+            Optional<Explanation> explanation = explaining.explain(
+                    argument.subject(),
+                    argument.seed(),
+                    recorded != null && recorded.source().keepGoing());
             display.end();
             if (interruption.isRequested()) {
                 return ExitCode.INTERRUPTED;

@@ -36,7 +36,7 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
      *
      * @param id the id in results and traces
      * @param necessary whether the run does not fail without it
-     * @param without the thresholds of the run without it; empty if a check failed
+     * @param without the missed thresholds, as measured in the run without it
      */
     public record Single(String id, boolean necessary, List<RunResult.Threshold> without) {}
 
@@ -74,6 +74,19 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
                 .filter(delivery -> !failsWithout(executed, variations, delivery))
                 .toList();
         return new Ablation(singles, pairs, tryPairs, necessary);
+    }
+
+    /** Adds the thresholds of a complete run without each of its faults, which may include faults after the violation. */
+    Ablation measuring(Scenario complete, RunVariations variations) {
+        List<Single> singles = new ArrayList<>();
+        for (int fault = 0; fault < complete.faults().faults().size(); fault++) {
+            boolean isNecessary = fault < faults.size() && faults.get(fault).necessary();
+            singles.add(new Single(
+                    id(fault),
+                    isNecessary,
+                    without(complete, variations, fault, fault).thresholds()));
+        }
+        return new Ablation(singles, pairs, pairsTried, deliveries);
     }
 
     private static boolean failsWithout(Scenario executed, RunVariations variations, Delivery delivery) {

@@ -56,6 +56,11 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
 
     /** Explains a run: its failure, otherwise its worst outage, otherwise its refused operations; returns empty if there is none. */
     public Optional<Explanation> explain(Subject subject, Seed seed) {
+        return explain(subject, seed, /* keepGoing= */ false);
+    }
+
+    /** Explains a run that may have continued after its violation, and may thus also have missed thresholds. */
+    public Optional<Explanation> explain(Subject subject, Seed seed, boolean keepGoing) {
         FinishedRun run = Runs.run(subject, seed, Timeline.recording(RunOptions.DEFAULT));
         RunResult result = run.result();
         Optional<Signature> signature = Signature.of(result);
@@ -63,19 +68,26 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 .filter(check -> check.name().equals(failure.check()))
                 .findFirst());
         if (failed.isPresent()) {
-            return Optional.of(violation(subject, run, signature.get(), failed.get()));
+            FinishedRun whole = keepGoing && !subject.scenario().thresholds().isEmpty()
+                    ? Runs.run(subject, seed, RunOptions.DEFAULT.keepGoing(true))
+                    : run;
+            return Optional.of(violation(subject, run, whole, signature.get(), failed.get()));
         } else if (signature.isPresent()) {
-            List<Threshold> missed = subject.scenario().thresholds().stream()
-                    .filter(limit -> result.thresholds().stream()
-                            .anyMatch(each -> each.verdict() == Verdict.FAIL
-                                    && each.name().equals(limit.label())
-                                    && each.limit().equals(limit.bound())))
-                    .toList();
-            return Optional.of(missedThresholds(subject, run, signature.get(), missed));
+
+            return Optional.of(missedThresholds(subject, run, signature.get(), missed(subject, result)));
         }
         return halfOfTheWorst(result, run.origin())
                 .map(limit -> missedThresholds(subject, run, new Signature(limit.name(), ""), List.of(limit)))
                 .or(() -> refusals(run, subject.scenario().system().provider().errors()));
+    }
+
+    private static List<Threshold> missed(Subject subject, RunResult result) {
+        return subject.scenario().thresholds().stream()
+                .filter(limit -> result.thresholds().stream()
+                        .anyMatch(each -> each.verdict() == Verdict.FAIL
+                                && each.name().equals(limit.label())
+                                && each.limit().equals(limit.bound())))
+                .toList();
     }
 
     /** Explains the operations that the system refused in a run without a failure or an outage. */
@@ -88,7 +100,8 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                         Refusals.NAME, refusals.describe(), run, SlowOperations.of(refused, run)));
     }
 
-    private Explanation violation(Subject subject, FinishedRun run, Signature signature, CheckVerdict verdict) {
+    private Explanation violation(
+            Subject subject, FinishedRun run, FinishedRun whole, Signature signature, CheckVerdict verdict) {
         RunResult result = run.result();
         RunVariations variations =
                 new RunVariations(signature.check(), result.source().seed(), progress);
@@ -96,6 +109,13 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
         Scenario executed = hasProgramFailed ? run.executedScenario() : extended(run.executedScenario(), result);
         Ablation ablation =
                 variations.within(FAULTS, () -> Ablation.of(withThresholds(executed, List.of()), variations, true));
+        List<Threshold> missed = missed(subject, whole.result());
+        Ablation measured = ablation == null || missed.isEmpty()
+                ? null
+                : variations.within(
+                        "thresholds without each fault",
+                        () -> ablation.measuring(
+                                withThresholds(withRemovableFaults(subject.scenario(), whole), missed), variations));
         SuspectLines suspects = subject.scenario().system().isExternal()
                 ? null
                 : variations.within("suspect lines", () -> SuspectLines.of(run, SystemCode.of(executed), variations));
@@ -103,12 +123,12 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
         long step = Objects.requireNonNullElse(verdict.step(), result.extent().events());
         return new Explanation(
                 signature,
-                result,
+                whole.result(),
                 verdict,
                 Explanation.meaning(subject.scenario(), signature),
                 CausalPast.ofViolation(run.trace(), verdict.operations()),
                 null,
-                ablation,
+                measured == null ? ablation : measured,
                 hasProgramFailed ? null : probability(executed, step, timeline, variations),
                 variations.runs() + 1,
                 timeline,
@@ -131,7 +151,8 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
         RunVariations variations =
                 new RunVariations(missed.get(0).label(), result.source().seed(), progress);
         int faults = result.plan().steps().size();
-        boolean quick = faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
+        boolean quick =
+                faults < 2 || faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
         Ablation ablation = variations.within(FAULTS, () -> Ablation.of(scenario, variations, quick));
         return new Explanation(
                 signature,

@@ -57,10 +57,9 @@ final class StepText {
         boolean hasDisk = timeline.focus().needsDisk(step.node());
         List<Effect> effects = effects(row, hasDisk);
         effects.forEach(effect -> details.add(effect.text()));
-        // The order of messages and syncs explains what a crash loses.
-        boolean isOrdered = effects.stream().anyMatch(effect -> effect.kind() == Kind.WRITE);
+
         effects.stream()
-                .filter(effect -> effect.kind() != Kind.NOTE && (effect.kind() != Kind.SEND || isOrdered))
+                .filter(effect -> effect.kind() != Kind.NOTE)
                 .limit(MAX_EFFECTS)
                 .forEach(effect -> shown.add(effect.text()));
         for (String detail : details) {

@@ -10,6 +10,7 @@ import dev.orrery.scenarios.explain.Ablation.Pair;
 import dev.orrery.scenarios.explain.Ablation.Single;
 import dev.orrery.scenarios.explain.FailureProbability.Point;
 import dev.orrery.scenarios.explain.FailureProbability.Turn;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
@@ -214,5 +215,31 @@ final class RunExplainerTest {
                 new RunExplainer(2, 3, true, Progress.NONE).explain(slow, SEED).orElseThrow();
         List<Point> points = likelihood(explanation).points();
         assertEquals(3, points.get(points.size() - 1).failing(), points::toString);
+    }
+
+    @Test
+    @Tag("slow")
+    void missedThresholdIsAttributedAlthoughACheckFailed() {
+        Subject both = Brittle.read("""
+                name: both
+                system: {name: raft-kv, nodes: 3, options: {reads: local}}
+                duration: 4s
+                workload: {name: register, rate: 50/s, keys: 1}
+                checks: [linearizable]
+                faults:
+                  - {pause: n3, at: 10ms, for: 1ms}
+                  - {kill: {target: all, restart-after: 2s}, at: 1500ms}
+                thresholds: {unavailable: "< 1s"}
+                """);
+        Explanation explanation = new RunExplainer(2, 1, false, Progress.NONE)
+                .explain(both, new Seed(0), true)
+                .orElseThrow();
+        assertEquals("linearizable", explanation.signature().check());
+        assertEquals(
+                List.of(Verdict.FAIL, Verdict.PASS),
+                Objects.requireNonNull(explanation.ablation()).faults().stream()
+                        .map(fault -> fault.without().get(0).verdict())
+                        .toList(),
+                "seed 0");
     }
 }

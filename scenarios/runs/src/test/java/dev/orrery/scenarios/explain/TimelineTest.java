@@ -180,4 +180,10 @@ final class TimelineTest {
                 List.of("n1 Put", "sends Ack to c1 in step 2"),
                 new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
     }
+
+    @Test
+    void sendIsShownEvenIfTheLineIsFull() {
+        step("Put", -1, List.of(new Effect(Kind.SEND, "sends Ack to c1")), change("log", null, "x".repeat(100)));
+        assertTrue(lastChanges().contains("sends Ack to c1"), lastChanges()::toString);
+    }
 }
