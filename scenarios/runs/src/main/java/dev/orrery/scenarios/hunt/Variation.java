@@ -99,10 +99,25 @@ public final class Variation {
         for (int attempt = 0; attempt < TRIES; attempt++) {
             Scenario drawn = draw(base, Mix.combine(key, attempt));
             if (drawn != null) {
-                return drawn;
+                return withoutIgnoredOptions(drawn, base);
             }
         }
         return base;
+    }
+
+    /** Resets the drawn options that other options switch off. They would count as tested, and cause warnings in the saved plan. */
+    private static Scenario withoutIgnoredOptions(Scenario drawn, Scenario written) {
+        Scenario scenario = drawn;
+        for (OptionOwner owner : OptionOwner.values()) {
+            for (Option<?> option : owner.declared(drawn)) {
+                if (owner.values(drawn).isChosen(option)
+                        && owner.isOpen(written, option)
+                        && option.ignoredBecauseOf(owner.values(drawn)).isPresent()) {
+                    scenario = Objects.requireNonNullElse(owner.with(scenario, option, option.initial()), scenario);
+                }
+            }
+        }
+        return scenario;
     }
 
     /** Returns the checks that hold under any faults or are expected to fail; all checks if there is no such check. */

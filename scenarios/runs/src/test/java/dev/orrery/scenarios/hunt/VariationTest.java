@@ -406,4 +406,17 @@ final class VariationTest {
                 own.planned()));
         assertTrue(HuntScope.of(withFinalReads).fixed().containsAll(List.of("max-entries", "heartbeat")));
     }
+
+    @Test
+    void noDrawnOptionIsIgnored() {
+        for (long seed = 0; seed < 30; seed++) {
+            String text = ScenarioWriter.write(Variation.of(BASE, new Seed(seed)));
+            assertEquals(
+                    List.of(),
+                    ScenarioReader.read("plan.yaml", text).warnings().stream()
+                            .filter(warning -> warning.code() == ProblemCode.IGNORED_KEY)
+                            .toList(),
+                    "seed " + seed);
+        }
+    }
 }
