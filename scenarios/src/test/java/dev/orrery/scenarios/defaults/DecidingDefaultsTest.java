@@ -26,6 +26,15 @@ final class DecidingDefaultsTest {
             "system: {name: raft-kv, nodes: 3}\nduration: 8s\nworkload: {name: register, rate: 10/s}\n";
 
     @Test
+    void plantedBugAlsoAppliesWithoutTheLeaseCheck() {
+        String fenced = PAUSED_HOLDER.replace("ttl: 2s", "ttl: 2s, checks-lease: false, fencing: true");
+        assertEquals(Verdict.PASS, run(fenced).result().outcome().verdict());
+        assertEquals(
+                Verdict.FAIL,
+                run(fenced, "system.options.mutant=L11").result().outcome().verdict());
+    }
+
+    @Test
     void leaseCheckIsNamedIfItStoppedAHolder() {
         assertEquals(List.of("system.options.checks-lease"), warnings(run(PAUSED_HOLDER)));
         assertEquals(

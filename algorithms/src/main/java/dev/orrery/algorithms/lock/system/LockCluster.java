@@ -28,6 +28,7 @@ final class LockCluster implements Cluster {
     private final boolean reentrant;
     private final long retryNanos;
     private final LockRules rules;
+    private final LockRules holderRules;
     private final Set<NodeId> running = new TreeSet<>();
     private final TermRecorder terms;
     private final LockStallReason stallReason;
@@ -41,6 +42,7 @@ final class LockCluster implements Cluster {
             boolean reentrant,
             long retryNanos,
             LockRules rules,
+            LockRules holderRules,
             LeaseTimes lease,
             boolean byMajority) {
         this.algorithm = algorithm;
@@ -49,6 +51,7 @@ final class LockCluster implements Cluster {
         this.reentrant = reentrant;
         this.retryNanos = retryNanos;
         this.rules = rules;
+        this.holderRules = holderRules;
         terms = new TermRecorder(running, resource);
         stallReason = new LockStallReason(running, resource, lease, terms, byMajority);
     }
@@ -69,7 +72,7 @@ final class LockCluster implements Cluster {
     @Override
     public Client client(Host host, Driver driver) {
         SectionClient client =
-                new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, rules);
+                new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, holderRules);
         client.whenStopped(() -> stoppedHolders++);
         return client;
     }

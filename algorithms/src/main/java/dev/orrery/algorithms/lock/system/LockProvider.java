@@ -110,9 +110,7 @@ public abstract class LockProvider implements SystemProvider {
         if (servers < 2) {
             return name() + " needs at least 2 nodes: the last one is the protected resource";
         }
-        return options.get(CHECKS_LEASE) || options.get(MUTANT).equals(Mutants.NONE)
-                ? ownObjection(servers - 1, options)
-                : "'checks-lease: false' needs 'mutant: none'";
+        return ownObjection(servers - 1, options);
     }
 
     @Override
@@ -158,8 +156,7 @@ public abstract class LockProvider implements SystemProvider {
         if (objection != null) {
             throw new IllegalArgumentException(objection);
         }
-        LockRules rules =
-                options.get(CHECKS_LEASE) ? LockMutants.ALL.rules(options.get(MUTANT)) : LockMutants.unchecked();
+        LockRules rules = LockMutants.ALL.rules(options.get(MUTANT));
         long retry = options.get(RETRY);
         List<NodeId> locking = servers.subList(0, servers.size() - 1);
         return new LockCluster(
@@ -169,6 +166,7 @@ public abstract class LockProvider implements SystemProvider {
                 options.get(REENTRANT),
                 retry,
                 rules,
+                options.get(CHECKS_LEASE) ? rules : LockMutants.unchecked(),
                 LeaseTimes.of(options),
                 grantsByMajority(options));
     }
