@@ -149,12 +149,20 @@ final class MutantsCommand extends Subcommand {
         Campaign.RunRange range = new Campaign.RunRange(after, seeds);
         MutantSearch search = new MutantSearch(
                 base == null ? null : base.scenario(), correct, hunt != null, shrink, range, jobs.count(), directory);
+        List<MutantFamily> families = family == null ? List.of(MutantFamily.values()) : List.of(family);
+        List<String> planted = families.stream()
+                .flatMap(each -> search.codes(each, codes).stream())
+                .toList();
+        if (planted.isEmpty() || !planted.containsAll(codes)) {
+            throw new UsageException("the system of " + hunt
+                    + " does not have all selected bugs: change --mutant, --family or the scenario");
+        }
         Path result = directory.resolve(RESULT);
         OutputFile.check(result, OutputKind.SUMMARY);
         MutantResults results = new MutantResults(correct);
         MutantsTable table = new MutantsTable(outputOptions.of(json), correct, results);
         try (Interruption interruption = Interruption.watch()) {
-            for (MutantFamily each : family == null ? List.of(MutantFamily.values()) : List.of(family)) {
+            for (MutantFamily each : families) {
                 for (String code : search.codes(each, codes)) {
                     search(search, each, code, table, interruption);
                 }

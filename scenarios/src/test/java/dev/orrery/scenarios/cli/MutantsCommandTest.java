@@ -122,4 +122,10 @@ final class MutantsCommandTest {
         assertEquals(2, mutants("--mutant", "P01", "--family", "raft").exitCode());
         assertEquals(2, mutants("--mutant", "P01", "--correct").exitCode());
     }
+
+    @Test
+    void bugThatTheScenarioCannotHaveIsAnError() {
+        assertEquals(2, mutants("--hunt", "raft-steady", "--mutant", "L05").exitCode());
+        assertEquals(2, mutants("--hunt", "raft-steady", "--family", "lock").exitCode());
+    }
 }

@@ -61,8 +61,10 @@ public final class Corpus {
      * @throws FolderException if the file cannot be written
      */
     public Path save(ShrinkResult shrunk, String scenario) throws FolderException {
-        Path file = folder.resolve(scenario.replace('/', '-') + "-"
-                + shrunk.signature().check() + "-" + shrunk.seed().brief() + "-" + hash(shrunk.signature()) + YAML);
+        String name = String.join(
+                "-", scenario, shrunk.signature().check(), shrunk.seed().brief(), hash(shrunk.signature()));
+        // A case in a subdirectory, as for the threshold messages/op, would never be replayed.
+        Path file = folder.resolve(name.replaceAll("[/ ]", "-") + YAML);
         OutputFile.write(file, OutputKind.CORPUS, SavedCase.text(shrunk, file));
         return file;
     }

@@ -42,7 +42,7 @@ final class StartingPoint {
                 .filter(each -> each.name().equals(check))
                 .toList();
         List<Threshold> thresholds = origin.thresholds().stream()
-                .filter(threshold -> threshold.name().equals(check))
+                .filter(threshold -> threshold.label().equals(check))
                 .toList();
         List<Check> checks = origin.checks();
         if (!wanted.isEmpty()) {

@@ -192,4 +192,19 @@ final class CorpusTest {
         Path file = Files.writeString(folder.resolve("case.yml"), "");
         assertEquals(List.of(file), new Corpus(folder).files());
     }
+
+    @Test
+    void caseOfAThresholdWithASlashIsInTheCorpus() throws Exception {
+        String text = """
+                name: chatty
+                system: {name: raft-kv, nodes: 3}
+                duration: 1s
+                workload: {name: register, clients: 2, rate: 20/s}
+                thresholds: {messages/op: "< 1"}
+                """;
+        Corpus corpus = new Corpus(folder);
+        Path file =
+                corpus.save(Brittle.read(text), new Seed(7), 5, Progress.NONE).orElseThrow();
+        assertEquals(List.of(file), corpus.files());
+    }
 }

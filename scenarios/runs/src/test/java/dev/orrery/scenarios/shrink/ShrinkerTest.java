@@ -338,4 +338,20 @@ final class ShrinkerTest {
         assertFalse(new Oracle(shrunk.signature(), subject.scenario(), SEED, shrunk.run(), 1, Progress.NONE)
                 .fails(subject.scenario()));
     }
+
+    @Test
+    void caseOfAThresholdForAPeriodKeepsOnlyThatThreshold() {
+        Subject subject = Brittle.read("""
+                name: slow
+                system: {name: raft-kv, nodes: 3}
+                duration: 1s
+                workload: {name: register, clients: 2, rate: 20/s}
+                thresholds: {op-latency.mean: {limit: "< 1us", from: 500ms}, op-latency.max: "< 5s"}
+                """);
+        ShrinkResult shrunk = Shrinker.shrink(subject, SEED, 10, Progress.NONE).orElseThrow();
+        assertEquals(
+                subject.scenario().thresholds().subList(0, 1),
+                shrunk.subject().scenario().thresholds(),
+                "seed 7");
+    }
 }
