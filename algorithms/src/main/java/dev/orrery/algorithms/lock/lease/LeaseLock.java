@@ -8,6 +8,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Timer;
+import java.util.function.LongConsumer;
 
 /**
  * The lock's client, like etcd's {@code concurrency.Mutex}: (1) put a key under the client's lease; (2) wait until no key has a lower
@@ -114,16 +115,12 @@ final class LeaseLock extends LockClient {
         pending.failed(why);
     }
 
-    private interface Answered {
-        void with(long answer);
-    }
-
     /** Sends a command for this acquisition; answers after its end are ignored. */
-    private void send(String f, long value, Answered then) {
+    private void send(String f, long value, LongConsumer then) {
         long requested = acquisition;
         table.send(f, lease, value, patienceNanos, (sentAt, answer) -> {
             if (requested == acquisition && deadline.isPending()) {
-                then.with(answer);
+                then.accept(answer);
             }
         });
     }

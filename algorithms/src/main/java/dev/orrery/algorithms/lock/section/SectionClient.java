@@ -20,6 +20,7 @@ import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,7 +95,7 @@ public final class SectionClient implements Client, Holder {
         }
 
         /** Repeats a request until it is answered, as long as the lock is held. */
-        private void request(Message message, Answered then) {
+        private void request(Message message, Consumer<Message> then) {
             if (section != this) {
                 return;
             }
@@ -107,7 +108,7 @@ public final class SectionClient implements Client, Holder {
                 @Override
                 public void answered(Message answer) {
                     if (section == Section.this) {
-                        then.with(answer);
+                        then.accept(answer);
                     }
                 }
 
@@ -156,10 +157,6 @@ public final class SectionClient implements Client, Holder {
                 pending.info("the resource did not answer in time");
             }
         }
-    }
-
-    private interface Answered {
-        void with(Message answer);
     }
 
     /**
