@@ -10,6 +10,9 @@ final class Endpoints {
     private static final Pattern WORDS = Pattern.compile(".{0,5}|@*+(?:[-_.:,+~*$(){}\\[\\] ]|[\\p{Ll}\\p{Lo}]{0,16}+"
             + "(?:(?=.[a-z]{0,3}[aeiouy]|[AEIOU\\P{ASCII}])\\p{Lu}\\p{Ll}{1,16}+)*+\\d{0,3}+(?![\\p{L}\\d]))*+");
 
+    /** An acronym after a word, as in {@code getUserID} or {@code parseHTTPHeader}. */
+    private static final Pattern ACRONYM = Pattern.compile("(?<=[a-z]{3}|By|To)[A-Z]{2,5}s?(?=[A-Z][a-z]{3}|\\b)");
+
     private static final Pattern ID = Pattern.compile("\\d++|(?=\\D*+\\d)[-\\p{XDigit}]{8,}+");
     private static final Pattern NUMERIC_SUFFIX = Pattern.compile("(?<=[-_])\\d++$");
     private static final Pattern EXTENSION = Pattern.compile("\\.\\p{L}\\w{0,4}$");
@@ -51,7 +54,10 @@ final class Endpoints {
         }
         String name = EXTENSION.split(segment, 2)[0];
         String words = NUMERIC_SUFFIX.matcher(name).replaceFirst("{id}");
-        boolean isRoute = !ID.matcher(name).matches() && WORDS.matcher(words).matches();
+        boolean isRoute = !ID.matcher(name).matches()
+                && WORDS.matcher(ACRONYM.matcher(words)
+                                .replaceAll(run -> "-".repeat(run.group().length())))
+                        .matches();
         return (isRoute ? words : "{id}") + segment.substring(name.length());
     }
 }

@@ -176,6 +176,7 @@ final class LogAnalysisTest {
         "/oauth2/feedface/1.0/, /oauth2/feedface/1.0/",
         "/API/getMe/shop.v1.CartService/{name}/jquery-3.7.min.js, /API/getMe/shop.v1.CartService/{name}/jquery-3.7.min.js",
         "http://10.0.0.1:8080/qhzkxwpvmbtrnsdlfgca, http://10.0.0.1:8080/{id}",
+        "/getUserID/parseHTTPHeader/findByIDs/toolToJSON, /getUserID/parseHTTPHeader/findByIDs/toolToJSON",
         "Step 1/2, Step 1/2"
     })
     void onlyIdsAreGrouped(String label, String endpoint) {
@@ -465,5 +466,21 @@ final class LogAnalysisTest {
                 RequestReader.open(new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)), LogOptions.DETECT));
         return new LogAnalysis(
                 table, Stream.of(thresholds).map(LogThresholds::parse).toList(), null);
+    }
+
+    @Test
+    void under2PercentOfRandomTokensLookLikeWordsWithSeed1() {
+        String alphabet = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
+        RandomStream random = new RandomStream(1);
+        Endpoints endpoints = new Endpoints();
+        int kept = 0;
+        for (int i = 0; i < 50_000; i++) {
+            StringBuilder path = new StringBuilder("/");
+            while (path.length() <= 10) {
+                path.append(alphabet.charAt(random.below(alphabet.length())));
+            }
+            kept += endpoints.of(path.toString()).equals("/{id}") ? 0 : 1;
+        }
+        assertEquals(0, kept / 50_000.0, 0.02);
     }
 }

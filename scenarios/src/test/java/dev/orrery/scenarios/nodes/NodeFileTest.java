@@ -48,6 +48,8 @@ final class NodeFileTest {
             b,~a,~c                                                          | b=1 a=1 c=1 | ring
             [::1]:80~[::2]:80                                                | [::1]:80=1 [::2]:80=1 | ring
             upstream u{hash $uri;server b weight=2;server a;}                | b=2 a=1 | nginx (plain hash)
+            log_format m '$uri #'; upstream u { ip_hash; server b; }         | b=1 | nginx (ip_hash)
+            hash $uri; server b; server a; keepalive 8;                      | b=1 a=1 | nginx (plain hash)
             upstream u {~ip_hash;~server b;~server a backup;~}               | b=1 | nginx (ip_hash)
             server b:80 weight=2;~server "a:80";                             | b:80=2 a:80=1 | nginx (hash consistent)
             server b 10.0.0.2:80 weight 2#big~server a 10.0.0.1:80 check     | b=2 a=1 | haproxy (consistent, sdbm+avalanche)

@@ -22,7 +22,7 @@ public final class BackendFilter {
     private static final double MIN_AGREEMENT = 0.99;
 
     /** A result is in doubt if more than one in this many requests may belong elsewhere. */
-    private static final int REQUESTS_PER_STRAY = 100;
+    static final int REQUESTS_PER_STRAY = 100;
 
     private final NodeGroup group;
     private final Map<String, String> servers;
@@ -33,7 +33,9 @@ public final class BackendFilter {
     /** The number of requests that the log gives each server, by its configured name if it has one. */
     final Map<String, Long> served = new LinkedHashMap<>();
 
-    private final Memo<String> serverOf;
+    /** The configured name for a logged server, or else the logged name. */
+    final Memo<String> serverOf;
+
     private long kept;
     private long skipped;
     private long unknown;

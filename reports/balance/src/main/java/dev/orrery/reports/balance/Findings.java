@@ -30,6 +30,7 @@ record Findings(BalanceAnalysis analysis) {
                 + requests.mostLoaded() + (assumed ? ", would get " : ", gets ")
                 + times(requests.maxOverMean())
                 + " its fair share of requests."
+                + requests.aboutIdleNodes("No request maps to")
                 + (uncertain && !analysis.input.assumed() ? " The real load may differ: see the warning." : "");
     }
 

@@ -1,8 +1,11 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Members;
+import dev.orrery.sim.check.Counted;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** An amount on each node, such as requests, compared with the node's fair share by weight. */
 final class Load {
@@ -62,6 +65,15 @@ final class Load {
     /** Returns the name of the node with the highest relative load. */
     String mostLoaded() {
         return nodes.get(highest()).name();
+    }
+
+    /** Returns a sentence, after a space, about the nodes that have nothing. It is empty if there are none, or nothing was counted. */
+    String aboutIdleNodes(String start) {
+        List<String> idle = IntStream.range(0, amounts.length)
+                .filter(node -> relative(node) == 0)
+                .mapToObj(node -> nodes.get(node).name())
+                .toList();
+        return idle.isEmpty() ? "" : " " + start + " " + Counted.first(3, idle) + ".";
     }
 
     private int highest() {

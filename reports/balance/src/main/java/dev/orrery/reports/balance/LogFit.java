@@ -1,6 +1,5 @@
 package dev.orrery.reports.balance;
 
-import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.reports.balance.Prediction.Run;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.log.LoggedRequest;
@@ -12,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +26,7 @@ final class LogFit {
     final List<String> warnings = new ArrayList<>();
     final Map<String, @Nullable Object> json = new LinkedHashMap<>();
 
+    final Load served;
     private final List<LoggedRequest> requests;
     private final Run baseline;
 
@@ -39,7 +38,13 @@ final class LogFit {
             warnings.add("the log contradicts --workers; omit it to see the number that fits");
         }
         compareErrors();
-        compareServers(comparison.input.placement().members());
+        Map<String, Long> counts = new TreeMap<>();
+        comparison.entries.forEach(entry -> counts.merge(entry.server(), 1L, Long::sum));
+        served = Load.of(comparison.input.placement().members(), counts);
+        if (served.total() > 0) {
+            json.put("loggedMaxOverMean", Sheet.raw(served.maxOverMean()));
+            lines.add("busiest server " + busiest(baseline.responses()) + " (log: " + busiest(served) + ")");
+        }
     }
 
     private LatencyDistribution durationsFrom(int position) {
@@ -97,16 +102,6 @@ final class LogFit {
             warnings.add(
                     Format.count(failed) + " of " + Format.count(requests.size(), "request")
                             + " in the log did not succeed, but simulated servers return no errors, so the results may be too good");
-        }
-    }
-
-    private void compareServers(Members nodes) {
-        Map<String, Long> counts = requests.stream()
-                .collect(Collectors.groupingBy(LoggedRequest::server, TreeMap::new, Collectors.counting()));
-        Load logged = Load.of(nodes, counts);
-        if (logged.total() > 0) {
-            json.put("loggedMaxOverMean", Sheet.raw(logged.maxOverMean()));
-            lines.add("busiest server " + busiest(baseline.responses()) + " (log: " + busiest(logged) + ")");
         }
     }
 

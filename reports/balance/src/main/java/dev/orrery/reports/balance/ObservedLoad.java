@@ -15,7 +15,7 @@ public record ObservedLoad(String policy, Members nodes, Map<String, Long> serve
 
     /** Returns the observed load, or null if the report is about hashing or the log names no server. */
     public static @Nullable ObservedLoad of(BalanceInput input, Map<String, Long> served) {
-        String policy = input.group().rules().options().getOrDefault("policy", "no hashing");
+        String policy = input.group().rules().options().getOrDefault("policy", "logged load");
         if (!input.assumed() || input.then() != null || served.isEmpty()) {
             return null;
         }
@@ -36,7 +36,8 @@ public record ObservedLoad(String policy, Members nodes, Map<String, Long> serve
 
     String headline() {
         return "In the log, the most loaded server, " + load().mostLoaded() + ", gets "
-                + Format.times(load().maxOverMean()) + " its fair share of requests.";
+                + Format.times(load().maxOverMean()) + " its fair share of requests."
+                + load().aboutIdleNodes("No request went to");
     }
 
     Sheet<Integer> sheet() {

@@ -59,15 +59,11 @@ final class PoolModel {
         Map<String, Backend> byName = new LinkedHashMap<>();
         servers.forEach(server -> byName.put(server.server().name(), server));
         servers.forEach(server -> served.put(server, new ArrayList<>()));
-        Map<String, String> names = input.group().loggedNames();
-        entries.forEach(entry -> input.group().matchByPort(entry.logged().server(), names));
-        names.forEach((logged, name) -> byName.put(logged, byName.get(name)));
-        namesServers = entries.stream()
-                .anyMatch(entry -> byName.containsKey(entry.logged().server()));
+        namesServers = entries.stream().map(Entry::server).anyMatch(byName::containsKey);
         isCoarse = !namesServers || settings.window().isCoarse();
         for (int i = 0; i < entries.size(); i++) {
             LoggedRequest request = entries.get(i).logged();
-            Backend server = byName.get(namesServers ? request.server() : presumedServer(entries.get(i), input));
+            Backend server = byName.get(namesServers ? entries.get(i).server() : presumedServer(entries.get(i), input));
             if (server != null
                     && request.duration() >= 0
                     && request.retriedAfter().isEmpty()) {

@@ -32,15 +32,16 @@ public final class ReplayWindow {
      * @param work the nanoseconds in its column {@code work_ms}; negative without it
      * @param queued the nanoseconds for which HAProxy logged it as waiting for a connection
      * @param key the value that the balancer hashes, with one character per byte
+     * @param server the logged server, by its configured name
      * @param isSentOnce whether the balancer does not retry it after a server may have received it
      */
-    record Entry(long at, long work, long queued, String key, boolean isSentOnce, LoggedRequest logged) {
+    record Entry(long at, long work, long queued, String key, String server, boolean isSentOnce, LoggedRequest logged) {
         long duration() {
             return Math.max(0, logged.duration());
         }
 
         Entry startingAt(long start) {
-            return new Entry(start, work, queued, key, isSentOnce, logged);
+            return new Entry(start, work, queued, key, server, isSentOnce, logged);
         }
     }
 
@@ -62,7 +63,7 @@ public final class ReplayWindow {
         maxRequests = servers <= 32 ? 10_000 : 4_000;
     }
 
-    void add(LoggedRequest request, String key, boolean isSentOnce, RequestReader log) {
+    void add(LoggedRequest request, String key, String server, boolean isSentOnce, RequestReader log) {
         if (log.isUpgraded(request)) {
             upgraded++;
             return;
@@ -76,7 +77,7 @@ public final class ReplayWindow {
         hasCoarseDurations = log.clock().hasCoarseDurations();
         String millis = log.field("Tw");
         long queued = millis != null && millis.matches("\\d{1,9}") ? MILLISECOND * Long.parseLong(millis) : 0;
-        Entry entry = new Entry(request.start(), work(log), queued, key, isSentOnce, request);
+        Entry entry = new Entry(request.start(), work(log), queued, key, server, isSentOnce, request);
         if (!part.isEmpty() && (part.size() == maxRequests || partBytes > MAX_BYTES || distance(entry) > MAX_NANOS)) {
             close(Math.min(MAX_NANOS, distance(entry)));
         }

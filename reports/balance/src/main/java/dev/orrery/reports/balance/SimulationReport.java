@@ -64,6 +64,8 @@ public final class SimulationReport {
                 isReliable()
                         ? "The pool can take " + growth(headroom.withAll()) + " this traffic, or "
                                 + growth(headroom.withOneDead()) + " with one server dead."
+                                + fit.served.aboutIdleNodes(
+                                        "This counts on all servers, but no replayed request was logged for")
                         : "The headroom is unknown.",
                 "If " + comparison.victim(baseline.policy()) + " is " + ProxyScenario.SLOWDOWN + " times slower, "
                         + outcome(PolicyComparison.SLOW),

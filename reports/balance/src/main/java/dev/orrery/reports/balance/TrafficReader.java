@@ -44,7 +44,7 @@ public final class TrafficReader {
             List<String> notes,
             List<String> warnings,
             List<String> doubts,
-            double malformedFraction,
+
             boolean confirmsPlacement,
 
             Map<String, Long> served) {}
@@ -83,7 +83,9 @@ public final class TrafficReader {
         LogOptions options = format.format() == null && group.source().matches("(?s).*\\blog_format\\s.*")
                 ? format.withFormat(group.source())
                 : format;
-        boolean isLog = window != null || format.format() != null || isLog(input, options);
+        boolean isLog = window != null
+                || format.format() != null
+                || (!fields.isByPosition() && LogDetector.isTextOrJsonLog(input, options));
         KeyCounts keys = KeyCounts.read(isLog ? ofLog(input, options) : ofList(input));
         notes.add(0, keys.description());
         notes.addAll(filter.notes());
@@ -95,30 +97,18 @@ public final class TrafficReader {
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
         doubts.addAll(filter.doubts());
+        // The last line of a live log may be incomplete.
+        long tolerated = Math.max(1, keys.requests() / BackendFilter.REQUESTS_PER_STRAY);
+        if (openedLog != null && openedLog.malformed() > tolerated) {
+            doubts.add("the load omits " + Format.count(openedLog.malformed(), "unreadable line")
+                    + "; check --log-format");
+        }
         if (keyless > 0) {
             warnings.add("the simulation includes " + Format.count(keyless, "request")
                     + " without a key, but the tables of keys do not");
         }
         warnings.addAll(filter.warnings());
-        return new Traffic(
-                keys,
-                notes,
-                warnings,
-                doubts,
-                openedLog == null ? 0 : openedLog.malformedFraction(),
-                filter.confirmsPlacement(),
-                filter.served);
-    }
-
-    /** Returns whether a file is a log. A table is not, because its rows may stand for several requests. */
-    private boolean isLog(TextStream input, LogOptions options) throws IOException {
-        if (String.valueOf(fields.key()).matches("\\d+|" + KeyFields.LINE)
-                || !LogDetector.isRequestLog(input, options)) {
-            return false;
-        }
-        return input.head().stripLeading().startsWith("{")
-                || LogDetector.isAccessLog(Sample.of(input.head()))
-                || !LogDetector.isRequestLog(input, format);
+        return new Traffic(keys, notes, warnings, doubts, filter.confirmsPlacement(), filter.served);
     }
 
     private KeyReader ofList(TextStream input) throws IOException {
@@ -195,7 +185,8 @@ public final class TrafficReader {
             selectsOtherKey |=
                     replaced != null && !Arrays.equals(hashedPart(replaced.evaluate(log::field)), hashedPart(key));
             if (window != null) {
-                window.add(request, key, group.rules().sendsOnce(String.valueOf(log.field("method"))), log);
+                boolean isSentOnce = group.rules().sendsOnce(String.valueOf(log.field("method")));
+                window.add(request, key, filter.serverOf.of(request.server()), isSentOnce, log);
                 if (key.isEmpty()) {
                     keyless++;
                     return null;

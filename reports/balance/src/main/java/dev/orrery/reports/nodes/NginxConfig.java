@@ -3,21 +3,25 @@ package dev.orrery.reports.nodes;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Server;
 import dev.orrery.reports.nodes.BalancerSettings.HashKey;
+import dev.orrery.scenarios.input.NginxTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the upstream blocks of an nginx configuration, or the directives of one upstream without its braces. */
 final class NginxConfig {
     /** The start of an upstream block. Other text, such as the messages of {@code nginx -T}, may precede it. */
     private static final Pattern UPSTREAM = Pattern.compile("(?:.* )?upstream [\"']?([^\\s\"']+)[\"']?");
 
+    /** The start of a typical block, or a line of directives that has a server. Spaces separate the tokens. */
     private static final Pattern FORMAT =
-            Pattern.compile("upstream\\s+\\S+\\s*\\{.*|(http|stream|server|events)\\s*\\{.*|server\\s+\\S.*;");
+            Pattern.compile("(^|[;{}] )((upstream \\S+|http|stream|server|events) \\{|server \\S.*;[ }]*$)");
 
     /** Directives that do not affect which server is chosen. */
     private static final Pattern HARMLESS = Pattern.compile("keepalive.*|zone|resolver.*|queue|ntlm|check.*|set");
@@ -46,8 +50,12 @@ final class NginxConfig {
         group.rules.options.put("timeout", "60s");
     }
 
-    static boolean matches(List<Line> lines) {
-        return lines.stream().anyMatch(line -> FORMAT.matcher(line.text()).matches());
+    static boolean matches(String text) {
+        return text.lines()
+                .filter(line -> line.contains("{") || line.contains(";"))
+                .map(line ->
+                        NginxTokens.of(line).stream().map(MatchResult::group).collect(Collectors.joining(" ")))
+                .anyMatch(FORMAT.asPredicate());
     }
 
     static List<NodeGroup> read(String text) {

@@ -38,7 +38,7 @@ public final class NodeFile {
         if (ClusterNodes.matches(lines)) {
             return List.of(ClusterNodes.read(lines));
         }
-        if (NginxConfig.matches(lines)) {
+        if (NginxConfig.matches(text)) {
             return NginxConfig.read(text);
         }
         if (HaproxyConfig.matches(lines)) {

@@ -32,4 +32,9 @@ public record KeyFields(
     public boolean namesNumberColumns() {
         return (requests != null && !requests.equals(NONE)) || (bytes != null && !bytes.equals(NONE));
     }
+
+    /** Returns whether the key is a numbered column or the whole line, so that even a log is not parsed. */
+    public boolean isByPosition() {
+        return key != null && key.matches("\\d+|" + LINE);
+    }
 }

@@ -81,16 +81,11 @@ public final class KeyReader {
         if (notText != null && !KeyFields.LINE.equals(fields.key())) {
             throw new InvalidLineException(1, notText);
         }
-        Sample sample = Sample.of(input.head());
-        boolean byPosition = fields.key() != null && fields.key().matches("\\d+|" + KeyFields.LINE);
-        if (!byPosition
-                && (isJson(sample)
-                        ? LogDetector.isRequestLog(input, LogOptions.DETECT)
-                        : LogDetector.isAccessLog(sample))) {
+        if (!fields.isByPosition() && LogDetector.isTextOrJsonLog(input, LogOptions.DETECT)) {
             return new KeyReader(input, LogKeys.of(RequestReader.open(input, LogOptions.DETECT), fields));
         }
 
-        return new KeyReader(input, format(sample, fields), true, MAX_LINE_BYTES);
+        return new KeyReader(input, format(input, fields), true, MAX_LINE_BYTES);
     }
 
     /**
@@ -117,7 +112,7 @@ public final class KeyReader {
                 && head.contains("\r")
                 && !head.replace("\r\n", "").contains("\n");
         KeyReader reader = new KeyReader(input, new PlainList(true), anyEnding, MAX_WHOLE_LINE_BYTES);
-        String other = otherThanList(Sample.of(head));
+        String other = otherThanList(input);
         if (notText != null) {
             reader.anomalies.add(notText);
         } else if (other != null) {
@@ -135,11 +130,12 @@ public final class KeyReader {
     }
 
     /** Returns what the file looks like, such as {@code a table}, or null if it looks like a plain list. */
-    private static @Nullable String otherThanList(Sample sample) throws IOException {
+    private static @Nullable String otherThanList(TextStream input) throws IOException {
+        Sample sample = Sample.of(input.head());
         List<String> content = sample.content();
         if (isJson(sample)) {
             return "JSON";
-        } else if (LogDetector.isAccessLog(sample)) {
+        } else if (LogDetector.isTextOrJsonLog(input, LogOptions.DETECT)) {
             return "an access log";
         } else if (Delimiter.detect(sample) != null) {
             return content.size() == 1 ? "a list on one line" : "a table or a log";
@@ -154,12 +150,13 @@ public final class KeyReader {
                 .anyMatch(line -> JSON.matcher(line).lookingAt());
     }
 
-    private static KeyFormat format(Sample sample, KeyFields fields) throws IOException {
+    private static KeyFormat format(TextStream input, KeyFields fields) throws IOException {
+        Sample sample = Sample.of(input.head());
         boolean hasColumns = fields.key() != null || fields.namesNumberColumns();
         if (KeyFields.LINE.equals(fields.key())
                 || sample.content().isEmpty()
                 || sample.content().get(0).length() > MAX_LINE_BYTES
-                || (!hasColumns && otherThanList(sample) == null)) {
+                || (!hasColumns && otherThanList(input) == null)) {
             return new PlainList(false);
         }
         if (isJson(sample)) {

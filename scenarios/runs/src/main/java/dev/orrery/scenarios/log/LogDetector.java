@@ -60,10 +60,11 @@ public final class LogDetector {
                                 .anyMatch(columns::has));
     }
 
-    /** Returns whether a file is the text log of a web server or a load balancer. */
-    public static boolean isAccessLog(Sample sample) throws IOException {
-        Rows rows = LogFormats.detect(sample, "");
-        return rows != null && rows.isAccessLog();
+    /** Returns whether a file is a request log in text or JSON. Unlike the rows of a table, its lines never stand for several requests. */
+    public static boolean isTextOrJsonLog(TextStream input, LogOptions options) throws IOException {
+        Columns columns = input.whyNotText() == null ? find(input, options) : null;
+        return columns != null
+                && (columns.rows.isAccessLog() || (columns.rows instanceof JsonRows && isRequestLog(input, options)));
     }
 
     /**

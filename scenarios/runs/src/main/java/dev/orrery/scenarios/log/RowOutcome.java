@@ -60,7 +60,7 @@ final class RowOutcome {
                 : "gRPC " + grpc;
         Outcome outcome = !hidden.isEmpty()
                 ? Outcome.FAILED
-                : status.isEmpty() && !grpc.isEmpty() ? Outcome.OK : outcome(status, isFinished, line);
+                : outcome(status.isEmpty() && !grpc.isEmpty() ? "ok" : status, isFinished, line);
         if (outcome == Outcome.OK
                 && (!columns.trustsFlag || columns.get(LogField.SUCCESS).isEmpty())) {
             outcome = inWords();
