@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.SimulationInput;
 import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.balance.TrafficReader;
@@ -18,7 +19,6 @@ import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.placement.BalanceRequest;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import dev.orrery.scenarios.placement.KeyFile;
 import java.nio.file.Path;
 import java.util.ArrayList;

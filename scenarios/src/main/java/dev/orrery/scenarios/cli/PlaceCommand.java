@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.TableEntry;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
 import dev.orrery.scenarios.folder.FolderException;
@@ -10,7 +11,6 @@ import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.keys.KeyFields;
 import dev.orrery.scenarios.keys.KeyReader;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import dev.orrery.scenarios.placement.KeyPlacementOutput;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

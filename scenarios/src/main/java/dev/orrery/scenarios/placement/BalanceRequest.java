@@ -5,6 +5,7 @@ import dev.orrery.reports.balance.BackendFilter;
 import dev.orrery.reports.balance.BalanceAnalysis;
 import dev.orrery.reports.balance.BalanceInput;
 import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.ObservedLoad;
 import dev.orrery.reports.balance.PolicyComparison;
 import dev.orrery.reports.balance.ReplayWindow;

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.hashing.HashFunction;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.scenarios.folder.FolderException;

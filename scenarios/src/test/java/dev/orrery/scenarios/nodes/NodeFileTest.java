@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

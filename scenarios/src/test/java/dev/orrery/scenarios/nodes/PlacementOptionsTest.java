@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import dev.orrery.scenarios.placement.KeyFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

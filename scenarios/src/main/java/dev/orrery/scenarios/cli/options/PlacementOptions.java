@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import dev.orrery.scenarios.placement.PlacementChooser;
 import dev.orrery.sim.history.ControlCharacters;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.PlacementSettings;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.ReplayWindow;
 import dev.orrery.reports.balance.SimulationInput;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.time.Durations;
 import org.jspecify.annotations.Nullable;

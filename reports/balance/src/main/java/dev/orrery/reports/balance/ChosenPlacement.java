@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.placement;
+package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
