@@ -6,7 +6,6 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -68,37 +67,27 @@ final class JepsenLogWriter {
     }
 
     private void write(History history) throws IOException {
-        Iterator<History.Fault> faults = history.faults().iterator();
-        History.Fault fault = faults.hasNext() ? faults.next() : null;
-        int eventsWritten = 0;
-        for (History.Event event : history.events()) {
-            while (fault != null && fault.eventsBefore() <= eventsWritten) {
-                writeFault(fault);
-                fault = faults.hasNext() ? faults.next() : null;
-            }
-            eventsWritten++;
+        List<History.Event> events = history.events();
+        int written = 0;
+        for (History.Fault fault : history.faults()) {
+            write(events.subList(written, fault.eventsBefore()));
+            written = fault.eventsBefore();
+            out.append(LINE + ":nemesis\t:info\t:" + fault.f() + "\t" + oneLine(fault.what()) + "\n");
+        }
+        write(events.subList(written, events.size()));
+    }
+
+    private void write(List<History.Event> events) throws IOException {
+        for (History.Event event : events) {
             if (event.operation().outcome() != Outcome.FAIL) {
                 write(event.operation(), event.invocation());
             }
         }
-        while (fault != null) {
-            writeFault(fault);
-            fault = faults.hasNext() ? faults.next() : null;
-        }
-    }
-
-    private void writeFault(History.Fault fault) throws IOException {
-        out.append(LINE)
-                .append(":nemesis\t:info\t:")
-                .append(fault.f())
-                .append('\t')
-                .append(oneLine(fault.what()))
-                .append('\n');
     }
 
     private void write(Operation operation, boolean invocation) throws IOException {
         boolean unknown = !invocation && operation.outcome() != Outcome.OK;
-        boolean refused = !invocation && Boolean.FALSE.equals(operation.output());
+        boolean refused = !invocation && operation.f().equals("cas") && Boolean.FALSE.equals(operation.output());
         String type = refused ? "fail" : unknown ? "info" : invocation ? "invoke" : "ok";
         out.append(LINE).append(Integer.toString(operation.process()));
         out.append("\t:").append(type).append("\t:").append(operation.f()).append('\t');

@@ -122,4 +122,12 @@ final class JepsenLogWriterTest {
         HistoryFormat.JEPSEN_LOG.write(history, text);
         return text.toString();
     }
+
+    @Test
+    void invalidReadOfFalseIsNotLost() throws Exception {
+        History history = new History();
+        history.ok(history.invoke(0, "write", null, true, 0, 0), null, 1);
+        history.ok(history.invoke(0, "read", null, null, 2, 2), false, 3);
+        assertEquals(CheckResult.Outcome.FAIL, verdict(readAsPorcupine(written(history))));
+    }
 }
