@@ -95,7 +95,6 @@ public enum Algorithm {
             case PARTITIONS -> Partitions.of(members, 1 << 14);
             case REDIS -> RedisSlots.of(members);
             case RENDEZVOUS -> Rendezvous.of(members);
-
             case MULTIPROBE -> MultiProbe.of(members, 21);
             case MAGLEV -> Maglev.of(members);
             case ANCHOR -> AnchorHash.of(members, 2 * members.size());
@@ -103,7 +102,6 @@ public enum Algorithm {
             case MEMENTO -> MementoHash.of(members);
             case CHOOSE_K -> ChooseK.of(members);
             case BOUNDED -> place(members, 25);
-
             case NGINX -> Nginx.consistent(ServerList.of(members));
             case HAPROXY -> Haproxy.consistent(ServerList.of(members));
             case TWEMPROXY -> Twemproxy.of(ServerList.of(members), Twemproxy.Pool.DEFAULT);

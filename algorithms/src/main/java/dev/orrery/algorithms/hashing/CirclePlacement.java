@@ -4,7 +4,6 @@ import java.util.List;
 
 /** A placement on a circle of points: a key is owned by the member of the first point at or after its hash. */
 abstract class CirclePlacement extends PreferencePlacement {
-
     private final Circle circle;
 
     CirclePlacement(Members members, Circle circle) {

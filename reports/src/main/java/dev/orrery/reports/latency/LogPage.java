@@ -32,10 +32,7 @@ final class LogPage {
             page.list(report.findings().stream().skip(1));
         }
         List<Table> tables = report.tables().apply(MAX_ROWS);
-        tables.stream().limit(1).forEach(main -> {
-            page.lead(main.name(), main.title());
-            page.table(main);
-        });
+        tables.stream().limit(1).forEach(page::lead);
         report.notes().forEach(note -> page.note("Note: " + note + "."));
         page.section("charts", "Charts");
         report.plots().forEach(page::chart);

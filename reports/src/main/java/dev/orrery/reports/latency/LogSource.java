@@ -78,7 +78,7 @@ public record LogSource(
                 log.clock().description(),
                 log.clock().hasDates(),
                 log.clock().zone(),
-                log.resolution(),
+                log.clock().resolution(),
                 log.hasAllFailures() && log.emptyTransactions() == 0 && log.statusDoubt() == null,
                 log.omitsTimeouts(),
                 log.dropped(),

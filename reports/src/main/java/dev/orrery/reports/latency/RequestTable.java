@@ -122,8 +122,7 @@ public final class RequestTable {
                     1, "only some files have dates, so they cannot be merged; report them separately");
         }
         // A timestamp in whole seconds is rounded down, so the middle of that second is the best estimate.
-        long correction = log.resolution() == Timeline.SECOND ? Timeline.SECOND / 2 : 0;
-        List.of(LogField.KEY, LogField.CLIENT, LogField.BYTES).forEach(log::skip);
+        long correction = log.clock().resolution() == Timeline.SECOND ? Timeline.SECOND / 2 : 0;
         int before = size;
         long withoutStart = 0;
         long withoutDuration = 0;

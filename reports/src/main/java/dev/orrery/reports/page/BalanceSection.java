@@ -1,5 +1,6 @@
 package dev.orrery.reports.page;
 
+import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.BackendTable;
 import dev.orrery.reports.series.BalancePlots;
 import dev.orrery.reports.text.Format;
@@ -43,8 +44,8 @@ final class BalanceSection {
                 "A server's fair share is proportional to its weight while it runs, and backup servers have none. The table"
                         + " counts every attempt after the warm-up, including retries, with its latency at the proxy. The"
                         + " chart and the CPU usage cover the whole run.");
-        List<List<String>> cells = BackendTable.of(capacity);
-        Section.numbers(cells.get(0), cells.subList(1, cells.size())).tall(true).write(page);
+        Table table = BackendTable.of(capacity);
+        Section.numbers(table.columns(), table.rows()).tall(true).write(page);
     }
 
     private static void ring(Markup page, LoadBalance balance) {

@@ -5,8 +5,9 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.request.LatencyDistribution;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Latencies of completed operations, measured from the intended start of each. This includes the time that a request waited in its
@@ -73,27 +74,16 @@ public record Latencies(List<Point> points) {
      * @param quantile above 0, at most 1
      */
     public long[] quantile(double quantile, TimeWindows windows) {
-        long[][] lengths = new long[windows.count()][];
-        int[] counts = new int[windows.count()];
+        List<LongStream.Builder> lengths =
+                Stream.generate(LongStream::builder).limit(windows.count()).toList();
         for (Point point : points) {
             if (point.outcome() == Outcome.OK) {
-                counts[windows.of(point.at())]++;
+                lengths.get(windows.of(point.at())).add(point.length());
             }
         }
-        Arrays.setAll(lengths, i -> new long[counts[i]]);
-        for (Point point : points) {
-            if (point.outcome() == Outcome.OK) {
-                int window = windows.of(point.at());
-                lengths[window][--counts[window]] = point.length();
-            }
-        }
-        long[] quantiles = new long[windows.count()];
-        for (int i = 0; i < quantiles.length; i++) {
-
-            quantiles[i] = lengths[i].length == 0
-                    ? NONE
-                    : LatencyDistribution.of(Arrays.stream(lengths[i])).quantile(quantile);
-        }
-        return quantiles;
+        return lengths.stream()
+                .map(window -> LatencyDistribution.of(window.build()))
+                .mapToLong(window -> window.count() == 0 ? NONE : window.quantile(quantile))
+                .toArray();
     }
 }

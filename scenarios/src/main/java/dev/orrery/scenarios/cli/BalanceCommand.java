@@ -143,7 +143,7 @@ final class BalanceCommand extends Subcommand {
         int replicas = keyOptions.replicas(chosen);
         BalanceRequest request = new BalanceRequest(chosen, replicas, keyOptions.acrossZones(), limits, simulated);
         BalanceReport.check(out, simulated != null);
-        KeyFields fields = new KeyFields(keyOptions.field(), requestsField, bytesField, chosen.keyField());
+        KeyFields fields = new KeyFields(keyOptions.field(), requestsField, bytesField);
         KeyFile keys = keyOptions.prompted();
         boolean compressed = keys.name().endsWith(".gz");
         TrafficReader.Traffic traffic;

@@ -43,7 +43,6 @@ import picocli.CommandLine.Option;
         })
 final class CheckCommand extends Subcommand {
 
-    /** The default budget: a search of some seconds. */
     @Mixin
     private HistoryArgument argument = new HistoryArgument();
 

@@ -9,7 +9,6 @@ import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.history.HistoryFile;
-import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.input.TextStream;
 import dev.orrery.scenarios.input.UnreadableFileException;
@@ -17,6 +16,7 @@ import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.scenarios.placement.KeyFile;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -72,7 +72,7 @@ final class LogFile implements AutoCloseable {
         try {
             return options.format() != null || (!Files.isDirectory(Path.of(word)) && isLog(text()));
         } catch (IOException failed) {
-            throw unreadable(failed);
+            throw new KeyFile(word).unreadable(failed);
         }
     }
 
@@ -88,7 +88,7 @@ final class LogFile implements AutoCloseable {
         try {
             table.read(ScenarioSource.name(word), RequestReader.open(text(), options));
         } catch (IOException failed) {
-            throw unreadable(failed);
+            throw new KeyFile(word).unreadable(failed);
         } finally {
             display.end();
         }
@@ -109,18 +109,6 @@ final class LogFile implements AutoCloseable {
             text = TextStream.open(display.reading("reading requests", file, Files.size(path), word.endsWith(".gz")));
         }
         return text;
-    }
-
-    private UnreadableFileException unreadable(IOException cause) throws FolderException {
-        if (cause instanceof InvalidLineException invalid) {
-            return new UnreadableFileException(
-                    ScenarioSource.name(word),
-                    "",
-                    (int) Math.min(Integer.MAX_VALUE, invalid.line()),
-                    1,
-                    String.valueOf(invalid.getMessage()));
-        }
-        throw FolderException.of("read", Path.of(word), cause);
     }
 
     @Override

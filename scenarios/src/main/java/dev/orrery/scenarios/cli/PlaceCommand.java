@@ -6,7 +6,6 @@ import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.keys.KeyFields;
@@ -101,8 +100,7 @@ final class PlaceCommand extends Subcommand {
             }
         } catch (IllegalArgumentException noHash) {
             throw new UsageException(String.valueOf(noHash.getMessage()));
-        } catch (InvalidLineException invalid) {
-            throw keyOptions.file().invalid(invalid);
+
         } catch (IOException failed) {
             throw keyOptions.file().unreadable(failed);
         }
@@ -139,7 +137,7 @@ final class PlaceCommand extends Subcommand {
         try (InputStream file = readsFile() ? keyOptions.prompted().open() : InputStream.nullInputStream()) {
             KeyReader reader = keyOptions.field() == null
                     ? KeyReader.wholeLines(file, "choose the key with --field, or confirm with --field line")
-                    : KeyReader.open(file, new KeyFields(keyOptions.field(), KeyFields.NONE, KeyFields.NONE, null));
+                    : KeyReader.open(file, new KeyFields(keyOptions.field(), KeyFields.NONE, KeyFields.NONE));
             Iterator<String> given =
                     keys.stream().flatMap(key -> Stream.of(key.split("\n", -1))).iterator();
             KeyPlacementOutput.Keys all = () -> {

@@ -1,9 +1,7 @@
 package dev.orrery.scenarios.placement;
 
 import dev.orrery.algorithms.hashing.Placement;
-import dev.orrery.reports.balance.BackendFilter;
 import dev.orrery.reports.balance.BalanceAnalysis;
-import dev.orrery.reports.balance.BalanceInput;
 import dev.orrery.reports.balance.BalanceReport;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.ObservedLoad;
@@ -58,8 +56,8 @@ public record BalanceRequest(
     }
 
     private static void checkSize(@Nullable Placement placement) {
-        if (placement != null && placement.members().size() > BalanceInput.MAX_NODES) {
-            throw new IllegalArgumentException("a report supports at most " + Format.count(BalanceInput.MAX_NODES)
+        if (placement != null && placement.members().size() > BalanceAnalysis.MAX_NODES) {
+            throw new IllegalArgumentException("a report supports at most " + Format.count(BalanceAnalysis.MAX_NODES)
                     + " nodes, not " + Format.count(placement.members().size()) + "; orrery place has no such limit");
         }
     }
@@ -72,39 +70,24 @@ public record BalanceRequest(
     public TrafficReader.Traffic read(
             KeyFile keys, KeyFields fields, LogOptions log, BiFunction<InputStream, Long, InputStream> watcher)
             throws FolderException, UnreadableFileException {
-        return read(keys, fields, log, watcher, /* anyBackend= */ false);
-    }
-
-    private TrafficReader.Traffic read(
-            KeyFile keys,
-            KeyFields fields,
-            LogOptions log,
-            BiFunction<InputStream, Long, InputStream> watcher,
-            boolean anyBackend)
-            throws FolderException, UnreadableFileException {
         ReplayWindow window = simulated == null ? null : simulated.window();
         Path path = keys.path();
-        boolean predicts = chosen.isConfigured()
-                && !chosen.assumed()
-                && !chosen.group().rules().boundsLoad();
-        BackendFilter filter = new BackendFilter(chosen.group(), predicts ? chosen.placement() : null, anyBackend);
-        TrafficReader reader = new TrafficReader(chosen.group(), fields, log, filter, window);
-        try (InputStream file = keys.open()) {
-            long size = path == null ? 0 : Files.size(path);
-            return reader.read(watcher.apply(file, size));
-        } catch (InvalidLineException invalid) {
-            if (!filter.rejectedAll()) {
-                throw keys.invalid(invalid);
+        for (boolean anyBackend = false; ; anyBackend = true) {
+            TrafficReader reader = new TrafficReader(chosen, fields, log, anyBackend, window);
+            try (InputStream file = keys.open()) {
+                long size = path == null ? 0 : Files.size(path);
+                return reader.read(watcher.apply(file, size));
+            } catch (IOException failed) {
+                if (!(failed instanceof InvalidLineException) || !reader.rejectedAll()) {
+                    throw keys.unreadable(failed);
+                }
+                if (path == null || !Files.isRegularFile(path)) {
+                    throw new IllegalArgumentException(
+                            "no request in the log went to " + chosen.group().title()
+                                    + ": choose another with --backend, or save the log to a file to use all its requests",
+                            failed);
+                }
             }
-            if (path == null || !Files.isRegularFile(path)) {
-                throw new IllegalArgumentException(
-                        "no request in the log went to " + chosen.group().title()
-                                + ": choose another with --backend, or save the log to a file to use all its requests",
-                        invalid);
-            }
-            return read(keys, fields, log, watcher, /* anyBackend= */ true);
-        } catch (IOException failed) {
-            throw keys.unreadable(failed);
         }
     }
 
@@ -122,35 +105,24 @@ public record BalanceRequest(
             Function<String, Progress> activities) {
 
         KeyCounts keys = traffic.keys();
-        BalanceInput input = new BalanceInput(
-                keys,
-                chosen.group(),
-                chosen.algorithm(),
-                chosen.description(),
-                chosen.settings(),
-                chosen.placement(),
-                chosen.then(),
-                chosen.hashedPart(),
-                chosen.assumed(),
-                replicas,
-                acrossZones);
-        ObservedLoad observed = ObservedLoad.of(input, traffic.served());
+
+        ObservedLoad observed = ObservedLoad.of(chosen, traffic.served());
         List<String> warnings = new ArrayList<>(chosen.warnings());
         NodeGroup group = chosen.group();
         if (chosen.assumed() && observed == null && simulated == null) {
             String advice = ". To see the real load, " + (traffic.served().isEmpty() ? LOG_ADVICE : "omit --then");
             if (group.unsupported() != null) {
-                throw new IllegalArgumentException(group.title() + " uses " + group.unsupported() + advice
+                throw new IllegalArgumentException(group.otherBalancing() + advice
                         + ". To see what hashing would do, add --algorithm " + group.product());
             }
-            warnings.add(group.title() + " has " + group.unhashed() + ". The result shows what " + chosen.description()
+            warnings.add(group.otherBalancing() + ". The result shows what " + chosen.description()
                     + " would do instead" + advice);
         }
         Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
-        BalanceAnalysis analysis = new BalanceAnalysis(input, ranks, progress);
+        BalanceAnalysis analysis = new BalanceAnalysis(chosen, keys, replicas, acrossZones, ranks, progress);
         SimulationReport simulation = simulated == null
                 ? null
-                : new SimulationReport(new PolicyComparison(input, simulated, activities.apply("simulating")));
+                : new SimulationReport(new PolicyComparison(chosen, simulated, activities.apply("simulating")));
         return new BalanceReport(
                 analysis, limits, origin(name, command, traffic, warnings, simulation, observed), simulation, observed);
     }

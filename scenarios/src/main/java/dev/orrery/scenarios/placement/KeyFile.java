@@ -29,13 +29,15 @@ public record KeyFile(@Nullable String file) {
         return path == null ? System.in : Files.newInputStream(path);
     }
 
-    /** Returns the error for a key file that cannot be read. */
-    public FolderException unreadable(IOException cause) {
-        return FolderException.of("read", Path.of(name()), cause);
-    }
-
-    /** Returns the error for an invalid key file, with the option that resolves an ambiguity. */
-    public UnreadableFileException invalid(InvalidLineException cause) {
+    /**
+     * Returns the error for an invalid line, with the option that resolves an ambiguity.
+     *
+     * @throws FolderException if the file could not be read at all
+     */
+    public UnreadableFileException unreadable(IOException failed) throws FolderException {
+        if (!(failed instanceof InvalidLineException cause)) {
+            throw FolderException.of("read", Path.of(name()), failed);
+        }
         String fix = cause.needsField()
                 ? "\n  Choose the key with --field NAME or --field NUMBER, or use whole lines with --field line."
                 : "";

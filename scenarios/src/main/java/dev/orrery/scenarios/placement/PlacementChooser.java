@@ -117,7 +117,7 @@ public final class PlacementChooser {
         report(origin, group, choice, !reportsOwnPolicy(group));
         caveats = caveats(origin, group, choice);
         keyField = choice.keyField();
-        assumed = requested == null && (group.unhashed() != null || group.unsupported() != null);
+        assumed = requested == null && group.otherBalancing() != null;
         return choice;
     }
 
@@ -137,7 +137,7 @@ public final class PlacementChooser {
         Choice next = choose(group, algorithm, same ? first.settings() : null);
         thenCaveats = caveats(origin, group, next);
         report(origin, group, next, !next.description().equals(first.description()));
-        if (requested == null && (group.unhashed() != null || group.unsupported() != null) && !assumed) {
+        if (requested == null && group.otherBalancing() != null && !assumed) {
             ambiguities.add(
                     origin + ": " + group.title() + " no longer hashes, so keys do not stay on one server. To see"
                             + " what hashing would do with its servers, add --algorithm " + algorithm);
@@ -228,15 +228,12 @@ public final class PlacementChooser {
     }
 
     private boolean reportsOwnPolicy(NodeGroup group) {
-        return requested == null
-                && (simulates
-                        ? hasOtherPolicy(group)
-                        : isReport && (group.unhashed() != null || group.unsupported() != null));
+        return requested == null && (simulates ? hasOtherPolicy(group) : isReport && group.otherBalancing() != null);
     }
 
     private Algorithm algorithm(NodeGroup group, Algorithm fallback) {
         if (requested == null && group.unsupported() != null && !reportsOwnPolicy(group)) {
-            throw new IllegalArgumentException(group.title() + " uses " + group.unsupported()
+            throw new IllegalArgumentException(group.otherBalancing()
                     + ". To see what hashing would do with its servers, add --algorithm " + group.product()
                     + (hasOtherPolicy(group) ? ". To examine the policy itself, use orrery balance --simulate" : ""));
         }
@@ -343,9 +340,8 @@ public final class PlacementChooser {
         if (reportsOwnPolicy(group)) {
             return;
         }
-        if (group.unsupported() != null || group.unhashed() != null) {
-            String policy = group.unsupported() != null ? " uses " + group.unsupported() : " has " + group.unhashed();
-            warnings.add(prefix + group.title() + policy + ". The result shows what " + choice.description()
+        if (group.otherBalancing() != null) {
+            warnings.add(prefix + group.otherBalancing() + ". The result shows what " + choice.description()
                     + " would do instead");
         } else if (group.product() != null && !own && showAlgorithm) {
             notes.add(prefix + "without --algorithm, keys are placed as " + group.product() + " places them");

@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A filter for the logged requests of one upstream or backend. It also compares the logged servers with the predicted servers. */
-public final class BackendFilter {
+final class BackendFilter {
     private static final int MAX_COMPARED = 100_000;
     private static final double MIN_AGREEMENT = 0.99;
 
@@ -47,12 +47,13 @@ public final class BackendFilter {
     /**
      * Creates a filter for one pass over a log.
      *
-     * @param placement the placement that the balancer uses, or null if the key alone does not decide the server
      * @param keepsAll whether to accept every request, because an earlier pass {@linkplain #rejectedAll found none}
      */
-    public BackendFilter(NodeGroup group, @Nullable Placement placement, boolean keepsAll) {
-        this.group = group;
-        this.placement = placement;
+    BackendFilter(ChosenPlacement chosen, boolean keepsAll) {
+        group = chosen.group();
+        boolean keyDecides =
+                chosen.isConfigured() && !chosen.assumed() && !group.rules().boundsLoad();
+        placement = keyDecides ? chosen.placement() : null;
         this.keepsAll = keepsAll;
         // A rule that is not modelled may apply only late in the log.
         maxCompared = group.caveats().isEmpty() ? MAX_COMPARED : Long.MAX_VALUE;
@@ -84,7 +85,7 @@ public final class BackendFilter {
         keyless += key.isEmpty() ? 1 : 0;
         unrouted += reach == Reach.MAYBE ? 1 : 0;
         if (!server.isEmpty()) {
-            boolean fits = served.size() < BalanceInput.MAX_NODES || served.containsKey(server);
+            boolean fits = served.size() < BalanceAnalysis.MAX_NODES || served.containsKey(server);
             served.merge(fits ? server : "(other)", 1L, Long::sum);
         }
         if (!servers.containsKey(server)) {
@@ -101,7 +102,7 @@ public final class BackendFilter {
     }
 
     /** Returns whether the log has requests, but only for other servers. */
-    public boolean rejectedAll() {
+    boolean rejectedAll() {
         return skipped > 0 && kept == 0;
     }
 
@@ -121,10 +122,6 @@ public final class BackendFilter {
         return notes;
     }
 
-    List<String> warnings() {
-        return warnings(0);
-    }
-
     /** Returns the warnings that affect so many requests that the real load may be different. */
     List<String> doubts() {
         List<String> doubts = warnings(kept / REQUESTS_PER_STRAY);
@@ -135,7 +132,7 @@ public final class BackendFilter {
         return doubts;
     }
 
-    private List<String> warnings(long tolerated) {
+    List<String> warnings(long tolerated) {
         List<String> warnings = new ArrayList<>();
         if (keepsAll) {
             warnings.add(

@@ -19,13 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The measurements of a load-balance report: the current load, and the effect of changes, failures and other algorithms. */
 public final class BalanceAnalysis {
+    /** The maximum number of nodes, for which a from/to table still fits in memory. */
+    public static final int MAX_NODES = 2_000;
+
     /** The maximum number of nodes, and of zones, whose failure is tried. Each failure places all keys again. */
     static final int MAX_FAILURES = 32;
 
     /** A change or a failure, with its effect. Only a change has {@code loads}, because counting replicas takes time. */
     record WhatIf(String name, Movement movement, Map<String, Load> loads) {}
 
-    final BalanceInput input;
+    final ChosenPlacement input;
+    final KeyCounts keys;
+    final int replicasPerKey;
+    final boolean acrossZones;
     final Assignment current;
     final Map<String, Load> loads;
     final Load replicas;
@@ -53,12 +59,21 @@ public final class BalanceAnalysis {
      *
      * @param rank whether to compare all algorithms, which takes most of the time
      */
-    public BalanceAnalysis(BalanceInput input, boolean rank, Progress progress) {
+    public BalanceAnalysis(
+            ChosenPlacement input,
+            KeyCounts keys,
+            int replicasPerKey,
+            boolean acrossZones,
+            boolean rank,
+            Progress progress) {
+        this.keys = keys;
+        this.replicasPerKey = replicasPerKey;
+        this.acrossZones = acrossZones;
         this.input = input;
-        current = new Assignment(input.keys(), input.placement());
-        loads = current.loads(input.replicas(), input.acrossZones());
+        current = new Assignment(keys, input.placement());
+        loads = current.loads(replicasPerKey, acrossZones);
         replicas = loads.getOrDefault("replicas", current.usage().keys());
-        groups = input.keys().groupedBy(input.hashedPart());
+        groups = keys.groupedBy(input.hashedPart());
         skew = Skew.of(groups, current.nodes());
         tryChanges();
         tryFailures(rank ? (done, total) -> progress.report(done, 4 * total) : progress);
@@ -67,7 +82,7 @@ public final class BalanceAnalysis {
     }
 
     boolean hasGroups() {
-        return groups.size() < input.keys().size();
+        return groups.size() < keys.size();
     }
 
     /** Returns whether one of the {@link #groups} may stand for Kafka records without a key. */
@@ -83,7 +98,7 @@ public final class BalanceAnalysis {
         Placement then = input.then();
         if (then != null) {
             String name = NodeChange.between(current.nodes(), then.members()).name();
-            changes.add(change(name, new Assignment(input.keys(), then)));
+            changes.add(change(name, new Assignment(keys, then)));
             return;
         }
         List<NodeChange> defaults = NodeChange.defaults(current.nodes());
@@ -97,7 +112,7 @@ public final class BalanceAnalysis {
     }
 
     private WhatIf change(String name, Assignment next) {
-        return new WhatIf(name, new Movement(current, next), next.loads(input.replicas(), input.acrossZones()));
+        return new WhatIf(name, new Movement(current, next), next.loads(replicasPerKey, acrossZones));
     }
 
     private WhatIf failure(String name, List<String> nodes) {

@@ -39,6 +39,7 @@ final class BalancePage {
         if (!report.verdicts().isEmpty()) {
             String checked = Format.count(report.verdicts().size(), "threshold") + " checked";
             page.verdict(report.verdict(), checked + report.qualifier());
+            report.verdicts().forEach(verdict -> page.check(report.verdict(verdict), verdict.text()));
         }
         if (simulation != null) {
             simulation(simulation);
@@ -54,10 +55,8 @@ final class BalancePage {
             algorithms();
         }
         page.folded("inputs", "Inputs");
-        paragraphs(report.origin().notes());
-        paragraphs(report.assumptions().stream()
-                .map(text -> "Assumed: " + text + ".")
-                .toList());
+        report.origin().notes().forEach(page::paragraph);
+        report.assumptions().forEach(text -> page.paragraph("Assumed: " + text + "."));
         page.command("Reproduce", report.origin().command());
         page.note("Computed by Orrery " + Version.current()
                 + " from these files. Outside a simulation, each request counts for the first node of its key.");
@@ -66,7 +65,6 @@ final class BalancePage {
 
     private void observed(ObservedLoad observed) {
         page.headline(report.headline());
-        report.verdicts().forEach(verdict -> page.paragraph(verdict.text()));
         page.paragraph(report.recommendation());
         page.tile(
                 "requests, max/mean",
@@ -105,14 +103,11 @@ final class BalancePage {
             page.paragraph(report.headline());
         }
         Markup markup = page.markup();
-        paragraphs(findings.otherImbalances());
+        findings.otherImbalances().forEach(page::paragraph);
         markup.open("p")
                 .element("strong", "Recommendation: ")
                 .text(report.recommendation())
                 .close();
-        for (Threshold.Verdict verdict : report.verdicts()) {
-            page.check(report.verdict(verdict), verdict.text());
-        }
         analysis.loads.forEach((name, load) -> page.tile(
                 name + ", max/mean",
                 times(load.maxOverMean()),
@@ -144,8 +139,8 @@ final class BalancePage {
             return;
         }
         page.section("hot-keys", "Hot keys");
-        paragraphs(List.of(String.join(" ", findings.hotKeys())));
-        if (analysis.input.keys().requests() > analysis.input.keys().size()) {
+        page.paragraph(String.join(" ", findings.hotKeys()));
+        if (analysis.keys.requests() > analysis.keys.size()) {
             page.table(tables.hotKeys().table(10));
         }
     }
@@ -173,7 +168,7 @@ final class BalancePage {
 
     private void failures() {
         page.section("failures", "Failures");
-        paragraphs(findings.failures());
+        findings.failures().forEach(page::paragraph);
         if (!analysis.unprotected.isEmpty()) {
             page.table(tables.unprotected().table(MAX_ROWS));
         }
@@ -206,10 +201,6 @@ final class BalancePage {
             page.note("These algorithms do not support your nodes or their weights: "
                     + ranking.unsupported().stream().map(Object::toString).collect(Collectors.joining(", ")) + ".");
         }
-    }
-
-    private void paragraphs(List<String> texts) {
-        texts.forEach(text -> page.markup().element("p", text));
     }
 
     private void details(String heading, Sheet<?> sheet) {

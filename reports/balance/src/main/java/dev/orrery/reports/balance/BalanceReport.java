@@ -182,8 +182,8 @@ public final class BalanceReport {
         json.put("orrery", Version.current().toString());
         json.put("algorithm", analysis.input.algorithm().toString());
         json.put("description", analysis.input.description());
-        json.put("keys", analysis.input.keys().size());
-        json.put("requests", analysis.input.keys().requests());
+        json.put("keys", analysis.keys.size());
+        json.put("requests", analysis.keys.requests());
         json.put("nodes", tables.nodes(Integer.MAX_VALUE).json());
         Map<String, Object> balance = new LinkedHashMap<>();
         tables.balance().json().forEach(row -> balance.put(String.valueOf(row.remove("metric")), row));

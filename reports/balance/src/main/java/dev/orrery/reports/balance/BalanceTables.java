@@ -76,7 +76,7 @@ record BalanceTables(BalanceAnalysis analysis) {
     }
 
     Sheet<Integer> hotKeys() {
-        KeyCounts keys = analysis.input.keys();
+        KeyCounts keys = analysis.keys;
         Assignment current = analysis.current;
         Sheet<Integer> sheet = new Sheet<>(
                         "hot-keys",

@@ -7,6 +7,7 @@ import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.scenarios.invocation.UsageException;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The placement that {@link PlacementOptions} and the node files select.
+ * The placement that the options and the node files select.
  *
  * @param description the algorithm and its settings, such as {@code nginx (hash consistent)}
  * @param settings the settings of a configurable load balancer; null for other algorithms
@@ -49,14 +50,6 @@ public record ChosenPlacement(
         boolean isConfigured,
         @Nullable PlacementSettings simulated) {
 
-    /** Copies the lists. */
-    public ChosenPlacement {
-        notes = List.copyOf(notes);
-        warnings = List.copyOf(warnings);
-        caveats = List.copyOf(caveats);
-        thenCaveats = List.copyOf(thenCaveats);
-    }
-
     /** Rejects a number of nodes per key that this placement cannot provide. */
     public void checkReplicas(int replicas) {
         int max = placement.members().size();
@@ -74,5 +67,20 @@ public record ChosenPlacement(
                 .filter(algorithm -> algorithm.place(example) instanceof ReplicatedPlacement)
                 .map(Algorithm::toString)
                 .collect(Collectors.joining(", "));
+    }
+
+    /** Returns the configuration's rules, or the defaults if the report is about another product. */
+    ProxyRules rules() {
+        return algorithm == group.product() ? group.rules() : new ProxyRules();
+    }
+
+    /** Returns whether nginx, HAProxy or Envoy uses a ring, which some of their settings need. */
+    boolean hasRing() {
+        return settings != null && settings.method().matches("consistent|ring-hash");
+    }
+
+    /** Returns whether the configuration does not hash, even if the user has asked what hashing would do. */
+    boolean isHypothetical() {
+        return assumed || group.isUnhashed();
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 record Findings(BalanceAnalysis analysis) {
 
     String subject() {
-        KeyCounts keys = analysis.input.keys();
+        KeyCounts keys = analysis.keys;
         return analysis.input.description() + ", "
                 + Format.count(analysis.current.nodes().size(), "node") + ", "
                 + Format.count(keys.requests(), "request") + " for " + Format.count(keys.size(), "key");
@@ -45,7 +45,7 @@ record Findings(BalanceAnalysis analysis) {
         if (analysis.replicas.maxOverMean() > 1.1 * analysis.usage().keys().maxOverMean()) {
             lines.add("Replicas are more uneven than keys: " + analysis.replicas.mostLoaded() + " stores "
                     + times(analysis.replicas.maxOverMean()) + " its fair share."
-                    + (analysis.input.acrossZones() ? " Check that all zones have the same capacity." : ""));
+                    + (analysis.acrossZones ? " Check that all zones have the same capacity." : ""));
         }
         return lines;
     }
@@ -92,7 +92,7 @@ record Findings(BalanceAnalysis analysis) {
 
     /** Returns what the report takes for granted. */
     List<String> assumptions() {
-        BalanceInput input = analysis.input;
+        ChosenPlacement input = analysis.input;
         List<String> lines = new ArrayList<>(input.group().assumptions());
         if (input.algorithm() == Algorithm.HAPROXY && input.hasRing()) {
             lines.add(

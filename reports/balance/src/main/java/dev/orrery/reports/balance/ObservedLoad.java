@@ -14,7 +14,7 @@ public record ObservedLoad(String policy, Members nodes, Map<String, Long> serve
             + " assumes equal weights and omits idle servers. List the logged servers in a copy of the configuration";
 
     /** Returns the observed load, or null if the report is about hashing or the log names no server. */
-    public static @Nullable ObservedLoad of(BalanceInput input, Map<String, Long> served) {
+    public static @Nullable ObservedLoad of(ChosenPlacement input, Map<String, Long> served) {
         String policy = input.group().rules().options().getOrDefault("policy", "logged load");
         if (!input.assumed() || input.then() != null || served.isEmpty()) {
             return null;

@@ -40,7 +40,7 @@ public final class PolicyComparison {
     private static final long MICROSECOND = 1_000;
     private static final int MAX_SERVERS = 200;
 
-    final BalanceInput input;
+    final ChosenPlacement input;
     final SimulationInput settings;
     final List<ReplayWindow.Entry> entries;
     final PoolModel pool;
@@ -55,7 +55,7 @@ public final class PolicyComparison {
      *
      * @throws IllegalArgumentException if the configuration or the log cannot be simulated
      */
-    public PolicyComparison(BalanceInput input, SimulationInput settings, Progress progress) {
+    public PolicyComparison(ChosenPlacement input, SimulationInput settings, Progress progress) {
         this.input = input;
         this.settings = settings;
         entries = settings.window().entries();
@@ -122,7 +122,7 @@ public final class PolicyComparison {
             common.put("non-idempotent", String.valueOf((100 * sentOnce + entries.size() - 1) / entries.size()));
         }
         String factor = common.remove("balance-factor");
-        String policy = settings.isConfigured() ? common.getOrDefault("policy", "hash") : "hash";
+        String policy = input.isConfigured() ? common.getOrDefault("policy", "hash") : "hash";
         PlacementSettings own = settings.placement();
         boolean isModulo = own.method().matches("plain|ip_hash|map-based");
         Map<String, Map<String, String>> policies = new LinkedHashMap<>();
@@ -145,7 +145,7 @@ public final class PolicyComparison {
         for (String name : List.of("round-robin", "least-connections", "two-choices", policy)) {
             policies.putIfAbsent(name, with(common, "policy", name));
         }
-        String first = factor != null && settings.isConfigured() ? "bounded hash" : policy;
+        String first = factor != null && input.isConfigured() ? "bounded hash" : policy;
         Map<String, Map<String, String>> ordered = new LinkedHashMap<>();
         ordered.put(first, Objects.requireNonNull(policies.get(first)));
         ordered.putAll(policies);

@@ -53,7 +53,7 @@ final class PoolModel {
     /** The positions of each server's requests among the entries. */
     private final Map<Backend, List<Integer>> served = new LinkedHashMap<>();
 
-    PoolModel(List<Entry> entries, List<Backend> servers, BalanceInput input, SimulationInput settings) {
+    PoolModel(List<Entry> entries, List<Backend> servers, ChosenPlacement input, SimulationInput settings) {
         this.entries = entries;
         this.settings = settings;
         Map<String, Backend> byName = new LinkedHashMap<>();
@@ -81,7 +81,7 @@ final class PoolModel {
     }
 
     /** Returns the owner of a hashed key, or else the next server in turn. */
-    private String presumedServer(Entry entry, BalanceInput input) {
+    private String presumedServer(Entry entry, ChosenPlacement input) {
         Placement placement = input.placement();
         return input.assumed() || entry.key().isEmpty()
                 ? primaries()

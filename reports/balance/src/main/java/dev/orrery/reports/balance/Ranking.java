@@ -38,7 +38,7 @@ record Ranking(List<Entry> entries, List<Algorithm> unsupported) {
         }
     }
 
-    static Ranking of(Assignment current, BalanceInput input, Progress progress) {
+    static Ranking of(Assignment current, ChosenPlacement input, Progress progress) {
         Entry own = entry(input.description(), true, current);
         List<Entry> entries = new ArrayList<>(List.of(own));
         List<Algorithm> unsupported = new ArrayList<>();

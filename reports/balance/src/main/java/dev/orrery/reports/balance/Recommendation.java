@@ -93,7 +93,7 @@ final class Recommendation {
                     + percent((double) failed.stream()
                                     .mapToLong(analysis::requestsOn)
                                     .sum()
-                            / analysis.input.keys().requests())
+                            / analysis.keys.requests())
                     + " of the requests go to a failing master.";
         }
         if (nodes.size() == 1) {
@@ -301,13 +301,13 @@ final class Recommendation {
 
     /** Tries HAProxy's avalanche step, without which similar keys get similar hashes. */
     private Optional<String> avalanche() {
-        BalanceInput input = analysis.input;
+        ChosenPlacement input = analysis.input;
         return Optional.ofNullable(input.group().settings())
                 .filter(settings -> settings.equals(input.settings()))
                 .flatMap(BalancerSettings::withAvalanche)
                 .flatMap(settings -> {
                     Assignment tried = new Assignment(
-                            input.keys(), settings.place(input.group().servers(Algorithm.HAPROXY), null));
+                            analysis.keys, settings.place(input.group().servers(Algorithm.HAPROXY), null));
                     String directive = "hash-type " + settings.method() + " "
                             + settings.hash().replace('+', ' ');
                     return halvesExcess(tried)
@@ -323,7 +323,7 @@ final class Recommendation {
     /** Tries murmur, because twemproxy's default function gives similar keys similar hashes. */
     private Optional<String> otherTwemproxyHash() {
         Assignment tried = new Assignment(
-                analysis.input.keys(),
+                analysis.keys,
                 analysis.input.placement(),
                 key -> Integer.toUnsignedLong(
                         TwemproxyHash.MURMUR.of(analysis.input.hashedPart().apply(key))));

@@ -73,7 +73,7 @@ public final class ReplayWindow {
             return;
         }
         appendsRuns = log.appendsRuns();
-        resolution = log.resolution();
+        resolution = log.clock().resolution();
         hasCoarseDurations = log.clock().hasCoarseDurations();
         String millis = log.field("Tw");
         long queued = millis != null && millis.matches("\\d{1,9}") ? MILLISECOND * Long.parseLong(millis) : 0;

@@ -7,13 +7,12 @@ import org.jspecify.annotations.Nullable;
  * The additional input of {@code balance --simulate}.
  *
  * @param placement the hashing that is configured, or that the user asked for
- * @param isConfigured whether the configuration's policy applies, because no option overrides it
  * @param workers the number of requests that the server with the lowest weight processes simultaneously; null to estimate it
  * @param serviceTime the mean service time in nanoseconds; null to use the logged durations
  */
 public record SimulationInput(
         ReplayWindow window,
         PlacementSettings placement,
-        boolean isConfigured,
+
         @Nullable Integer workers,
         @Nullable Long serviceTime) {}

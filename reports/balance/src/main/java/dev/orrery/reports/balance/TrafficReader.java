@@ -50,6 +50,7 @@ public final class TrafficReader {
             Map<String, Long> served) {}
 
     private final NodeGroup group;
+    private final @Nullable String hashed;
     private final KeyFields fields;
     private final LogOptions format;
     private final @Nullable ReplayWindow window;
@@ -69,11 +70,16 @@ public final class TrafficReader {
      * @param window the receiver of the requests to simulate, or null if only keys are needed
      */
     public TrafficReader(
-            NodeGroup group, KeyFields fields, LogOptions format, BackendFilter filter, @Nullable ReplayWindow window) {
-        this.group = group;
+            ChosenPlacement chosen,
+            KeyFields fields,
+            LogOptions format,
+            boolean keepsAll,
+            @Nullable ReplayWindow window) {
+        group = chosen.group();
+        hashed = chosen.keyField();
         this.fields = fields;
         this.format = format;
-        this.filter = filter;
+        filter = new BackendFilter(chosen, keepsAll);
         this.window = window;
     }
 
@@ -90,7 +96,7 @@ public final class TrafficReader {
         notes.add(0, keys.description());
         notes.addAll(filter.notes());
         if (selectsOtherKey && !filter.confirmsPlacement()) {
-            doubts.add("the configuration hashes " + fields.hashedByBalancer() + ", but --field selects " + fields.key()
+            doubts.add("the configuration hashes " + hashed + ", but --field selects " + fields.key()
                     + ", so the real servers may get different requests than shown."
                     + " To check a threshold with this key, hash it in a copy of the configuration");
         }
@@ -107,20 +113,24 @@ public final class TrafficReader {
             warnings.add("the simulation includes " + Format.count(keyless, "request")
                     + " without a key, but the tables of keys do not");
         }
-        warnings.addAll(filter.warnings());
+        warnings.addAll(filter.warnings(0));
         return new Traffic(keys, notes, warnings, doubts, filter.confirmsPlacement(), filter.served);
+    }
+
+    /** Returns whether the log had requests, but only for other servers. */
+    public boolean rejectedAll() {
+        return filter.rejectedAll();
     }
 
     private KeyReader ofList(TextStream input) throws IOException {
         KeyReader keys = KeyReader.open(input, fields);
         return evaluation(input)
-                .map(function -> keys.mapped(String.valueOf(fields.hashedByBalancer()), function))
+                .map(function -> keys.mapped(String.valueOf(hashed), function))
                 .orElse(keys);
     }
 
     /** Returns the function from a listed URL to its key, or nothing if the file lists the keys themselves. */
     private Optional<UnaryOperator<String>> evaluation(TextStream input) {
-        String hashed = fields.hashedByBalancer();
         if (hashed == null || hashed.matches("url|target") || KeyFields.LINE.equals(fields.key())) {
             return Optional.empty();
         }
@@ -150,9 +160,7 @@ public final class TrafficReader {
         }
         RequestReader log = RequestReader.open(input, options);
         openedLog = log;
-        if (fields.namesNumberColumns()) {
-            throw new InvalidLineException(1, "this is a request log, so it has no columns for requests or bytes");
-        }
+
         String name = keyName(log);
         KeyExpression expression = new KeyExpression(name);
         for (String field : expression.fields()) {
@@ -166,18 +174,17 @@ public final class TrafficReader {
             if (log.field(field) == null) {
                 throw new InvalidLineException(
                         1,
-                        (name.equals(fields.hashedByBalancer()) ? "the balancer hashes " + name + ", but " : "")
+                        (name.equals(hashed) ? "the balancer hashes " + name + ", but " : "")
                                 + "this log has no field '" + field + "'; its fields are "
                                 + String.join(", ", log.fieldNames())
                                 + ". Add the value to the log format, or choose another key with --field NAME");
             }
         }
         UnaryOperator<String> ofColumn = name.equals("key") ? evaluation(input).orElse(key -> key) : key -> key;
-        String hashed = fields.hashedByBalancer();
         KeyExpression replaced = hashed == null || name.equals("key") || name.equalsIgnoreCase(hashed)
                 ? null
                 : new KeyExpression(hashed);
-        return KeyReader.of(log, name, request -> {
+        return KeyReader.of(log, fields, name, request -> {
             String key = ofColumn.apply(expression.evaluate(log::field));
             if (!filter.accepts(request, key, log)) {
                 return null;
@@ -203,7 +210,6 @@ public final class TrafficReader {
     }
 
     private String keyName(RequestReader log) {
-        String hashed = fields.hashedByBalancer();
         if (fields.key() != null) {
             return fields.key().toLowerCase(Locale.ROOT);
         }

@@ -69,18 +69,9 @@ record HaproxyRules(ProxyRules rules) {
             flags.add("down");
         }
         if (checked) {
-            check(
-                    line,
-                    "inter",
-                    rules.time(line, options.getOrDefault("inter", "2s"), "ms").orElse("2s"));
-            check(
-                    line,
-                    "fall",
-                    rules.count(line, options.getOrDefault("fall", "3")).orElse("3"));
-            check(
-                    line,
-                    "rise",
-                    rules.count(line, options.getOrDefault("rise", "2")).orElse("2"));
+            check(line, "inter", "2s", options);
+            check(line, "fall", "3", options);
+            check(line, "rise", "2", options);
         } else {
             flags.add("unchecked");
         }
@@ -94,7 +85,10 @@ record HaproxyRules(ProxyRules rules) {
     }
 
     /** Keeps the first server's value, because the simulation checks all servers alike. */
-    private void check(Line line, String option, String value) {
+    private void check(Line line, String option, String usual, Map<String, String> options) {
+        String given = options.getOrDefault(option, usual);
+        String value =
+                (option.equals("inter") ? rules.time(line, given, "ms") : rules.count(line, given)).orElse(usual);
         String first = rules.options.putIfAbsent("check-" + option.replace("inter", "interval"), value);
         if (first != null && !first.equals(value)) {
             rules.omit(line, option + " " + value);
@@ -104,7 +98,7 @@ record HaproxyRules(ProxyRules rules) {
     /** Sets the policy for the algorithm of the balance directive, and removes the settings that have no effect. */
     void finish(String algorithm, NodeGroup group) {
         BalancerSettings hashing = group.unhashed == null ? group.settings : null;
-        if (group.unsupported() == null && group.unhashed == null) {
+        if (group.otherBalancing() == null) {
             rules.options.put("policy", "hash");
         } else if (POLICIES.containsKey(algorithm)) {
             rules.options.put("policy", POLICIES.get(algorithm));

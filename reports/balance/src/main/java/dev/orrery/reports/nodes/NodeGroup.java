@@ -245,9 +245,16 @@ public final class NodeGroup {
         return unmodelled;
     }
 
-    /** Returns why a complete upstream or backend without a balancing directive does not hash, or null. */
-    public @Nullable String unhashed() {
-        return unhashed;
+    /** Returns whether the configuration is known not to hash. */
+    public boolean isUnhashed() {
+        return unhashed != null || (otherPolicy != null && unmodelled == null);
+    }
+
+    /** Returns a sentence for the {@link #unsupported} or {@link #unhashed} balancing; null if keys are placed as configured. */
+    public @Nullable String otherBalancing() {
+        return unsupported() != null
+                ? title() + " uses " + unsupported()
+                : unhashed == null ? null : title() + " has " + unhashed;
     }
 
     /** Returns the {@link #caveats} and the settings that have no effect. */

@@ -85,48 +85,32 @@ final class TwemproxyConfig {
 
     private static NodeGroup pool(String name, List<Setting> settings) {
         NodeGroup group = new NodeGroup(Algorithm.TWEMPROXY, "twemproxy pool", name);
-        boolean ejects = settings.stream()
-                .anyMatch(setting -> setting.key().equals("auto_eject_hosts")
-                        && setting.value().text().equals("true"));
-        BalancerSettings chosen = BalancerSettings.defaults(Algorithm.TWEMPROXY);
+        Map<String, String> values = new LinkedHashMap<>();
         for (Setting setting : settings) {
             String value = setting.value().text();
-            switch (setting.key()) {
-                case "servers" -> group.read(() -> server(group, setting.value()));
-                case "distribution" -> {
-                    if (isSupported(
-                            group,
-                            setting,
-                            BalancerSettings.methods(Algorithm.TWEMPROXY).contains(value))) {
-                        chosen = chosen.override(value, null, null);
-                    }
-                }
-                case "hash" -> {
-                    if (isSupported(
-                            group,
-                            setting,
-                            BalancerSettings.hashes(Algorithm.TWEMPROXY).contains(value))) {
-                        chosen = chosen.override(null, value, null);
-                    }
-                }
-                case "hash_tag" -> {
-                    if (isSupported(group, setting, BalancerSettings.isHashTag(value))) {
-                        chosen = chosen.override(null, null, value);
-                    }
-                }
-                default -> {}
+            if (setting.key().equals("servers")) {
+                group.read(() -> server(group, setting.value()));
+            } else if (isSupported(setting.key(), value)) {
+                values.put(setting.key(), value);
+            } else {
+                group.unmodelled = "'" + setting.key() + ": " + value + "', which Orrery does not model";
             }
         }
+        BalancerSettings chosen = BalancerSettings.defaults(Algorithm.TWEMPROXY)
+                .override(values.get("distribution"), values.get("hash"), values.get("hash_tag"));
+        boolean ejects = "true".equals(values.get("auto_eject_hosts"));
         group.settings = new BalancerSettings(
                 chosen.product(), chosen.method(), chosen.hash(), chosen.hashTag(), ejects, chosen.key());
         return group;
     }
 
-    private static boolean isSupported(NodeGroup group, Setting setting, boolean supported) {
-        if (!supported) {
-            group.unmodelled = "'" + setting.key() + ": " + setting.value().text() + "', which Orrery does not model";
-        }
-        return supported;
+    private static boolean isSupported(String key, String value) {
+        return switch (key) {
+            case "distribution" -> BalancerSettings.methods(Algorithm.TWEMPROXY).contains(value);
+            case "hash" -> BalancerSettings.hashes(Algorithm.TWEMPROXY).contains(value);
+            case "hash_tag" -> BalancerSettings.isHashTag(value);
+            default -> true;
+        };
     }
 
     private static void server(NodeGroup group, Line line) {

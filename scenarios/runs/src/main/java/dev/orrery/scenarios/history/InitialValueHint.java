@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.history;
 
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.certificate.Anomaly;
 import dev.orrery.sim.check.certificate.Explanation;
@@ -21,8 +22,6 @@ public final class InitialValueHint {
     private static final List<Anomaly> ANOMALIES = List.of(Anomaly.GARBAGE_VALUE, Anomaly.FUTURE_READ);
     private static final List<String> READS = List.of("read", "get");
 
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:-]+");
-
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
 
     private InitialValueHint() {}
@@ -34,7 +33,7 @@ public final class InitialValueHint {
     public static Optional<String> advice(History history, CheckResult result) {
         return advised(history, result)
                 .map(value -> "if " + OperationText.value(value) + " is the initial value, add --initial "
-                        + argument(String.valueOf(value)));
+                        + Reproduction.quoted(String.valueOf(value)));
     }
 
     private static Optional<Object> advised(History history, CheckResult result) {
@@ -76,10 +75,5 @@ public final class InitialValueHint {
             }
         }
         return unwritten.size() == 1 ? unwritten.stream().findFirst() : Optional.empty();
-    }
-
-    /** Quotes a value for a shell where that is necessary. */
-    private static String argument(String value) {
-        return PLAIN.matcher(value).matches() ? value : "'" + value.replace("'", "'\\''") + "'";
     }
 }

@@ -65,12 +65,12 @@ public final class ModelGuess {
     private static final List<Rule> RULES = List.of(
             new Rule(EtcdModel.NAME, EtcdModel.OPERATIONS, ModelGuess::hasRequestsToEtcd),
             new Rule(StreamModel.NAME, StreamModel.OPERATIONS, ModelGuess::hasBatches),
-            new Rule("list-append", "txn").when(ModelGuess::appendsInTransactions),
+            new Rule("list-append", "txn").when(hasStep("append")),
             new Rule("kafka", "send", "poll", "txn", "assign", "subscribe", "crash", "debug-topic-partitions")
                     .when(ModelGuess::sendsOrPolls),
             new Rule("multi-register", "txn").when(ModelGuess::writesAValueTwice),
-            new Rule("rw-register", "txn").when(ModelGuess::writesInTransactions),
-            new Rule("long-fork", "txn").when(ModelGuess::readsInTransactions),
+            new Rule("rw-register", "txn").when(hasStep("w")),
+            new Rule("long-fork", "txn").when(hasStep("r")),
             new Rule("multi-register", "txn"),
             new Rule("bank", "read", "transfer").when(ModelGuess::movesMoney),
             new Rule("predicate", "insert"),
@@ -179,16 +179,8 @@ public final class ModelGuess {
         return history.operations().stream().anyMatch(operation -> operation.f().equals(f));
     }
 
-    private static boolean appendsInTransactions(History history) {
-        return kinds(history).anyMatch(new Keyword("append")::equals);
-    }
-
-    private static boolean writesInTransactions(History history) {
-        return kinds(history).anyMatch(new Keyword("w")::equals);
-    }
-
-    private static boolean readsInTransactions(History history) {
-        return kinds(history).anyMatch(new Keyword("r")::equals);
+    private static Predicate<History> hasStep(String kind) {
+        return history -> kinds(history).anyMatch(new Keyword(kind)::equals);
     }
 
     /** Returns the kinds of all micro-operations, such as {@code :append}. */

@@ -75,7 +75,8 @@ public final class KeyCounts {
             while (batch.size() < BATCH && reader.next()) {
                 byte[] key = reader.key();
                 fingerprints[batch.size()] = FingerprintIndex.fingerprint(key);
-                batch.add(new Request(key, reader.requests(), reader.bytes(), reader.line()));
+                batch.add(new Request(
+                        key, reader.entry().requests(), reader.entry().bytes(), reader.line()));
             }
             index.numbersOf(fingerprints, batch.size(), numbers);
             for (int i = 0; i < batch.size(); i++) {

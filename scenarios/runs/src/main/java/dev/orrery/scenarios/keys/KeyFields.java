@@ -9,13 +9,11 @@ import org.jspecify.annotations.Nullable;
  * @param key a column, a field of an access log, or {@value #LINE}
  * @param requests the column with the number of requests that a row stands for, or {@value #NONE}
  * @param bytes the column with the bytes that a row transferred, or {@value #NONE}
- * @param hashedByBalancer the part of a request that the balancer hashes, which is the default key of an access log
  */
 public record KeyFields(
         @Nullable String key,
         @Nullable String requests,
-        @Nullable String bytes,
-        @Nullable String hashedByBalancer) {
+        @Nullable String bytes) {
 
     /** The field that takes each whole line as a key. */
     public static final String LINE = "line";
@@ -25,7 +23,7 @@ public record KeyFields(
 
     /** Specifies only the key. */
     public static KeyFields of(@Nullable String key) {
-        return new KeyFields(key, null, null, null);
+        return new KeyFields(key, null, null);
     }
 
     /** Returns whether the user asked for a column of requests or bytes. */

@@ -7,10 +7,9 @@ import dev.orrery.scenarios.input.Anomalies;
 import dev.orrery.scenarios.input.CorruptInputException;
 import dev.orrery.scenarios.input.Delimiter;
 import dev.orrery.scenarios.input.InvalidLineException;
-import dev.orrery.scenarios.input.Lines;
 import dev.orrery.scenarios.input.Sample;
 import dev.orrery.scenarios.input.TextStream;
-import dev.orrery.scenarios.keys.KeyFormat.Entry;
+import dev.orrery.scenarios.keys.KeySource.Entry;
 import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.LoggedRequest;
@@ -47,12 +46,6 @@ public final class KeyReader {
         this.steps = new ArrayList<>(steps);
     }
 
-    private KeyReader(TextStream input, KeyFormat format, boolean anyEnding, int maxLineBytes) {
-        this(
-                input,
-                new LineKeys(new Lines(input.content(), anyEnding, maxLineBytes), format, input.whyNotText() == null));
-    }
-
     private KeyReader(TextStream input, KeySource source) {
         this(source, input.steps());
         if (input.head().contains("\r\n") && !input.head().replace("\r\n", "").contains("\n")) {
@@ -85,7 +78,7 @@ public final class KeyReader {
             return new KeyReader(input, LogKeys.of(RequestReader.open(input, LogOptions.DETECT), fields));
         }
 
-        return new KeyReader(input, format(input, fields), true, MAX_LINE_BYTES);
+        return new KeyReader(input, format(input, fields));
     }
 
     /**
@@ -94,8 +87,10 @@ public final class KeyReader {
      * @param keyName the name of the key in messages
      * @param key the key with one character per byte. Null skips the request, and an empty key skips it with a warning
      */
-    public static KeyReader of(RequestReader log, String keyName, Function<LoggedRequest, @Nullable String> key) {
-        return new KeyReader(new LogKeys(log, keyName, key), log.steps());
+    public static KeyReader of(
+            RequestReader log, KeyFields fields, String keyName, Function<LoggedRequest, @Nullable String> key)
+            throws InvalidLineException {
+        return new KeyReader(new LogKeys(log, fields, keyName, key), log.steps());
     }
 
     /**
@@ -111,7 +106,7 @@ public final class KeyReader {
         boolean anyEnding = notText == null
                 && head.contains("\r")
                 && !head.replace("\r\n", "").contains("\n");
-        KeyReader reader = new KeyReader(input, new PlainList(true), anyEnding, MAX_WHOLE_LINE_BYTES);
+        KeyReader reader = new KeyReader(input, new PlainList(input, anyEnding, /* keepsEmptyLines= */ true));
         String other = otherThanList(input);
         if (notText != null) {
             reader.anomalies.add(notText);
@@ -150,14 +145,14 @@ public final class KeyReader {
                 .anyMatch(line -> JSON.matcher(line).lookingAt());
     }
 
-    private static KeyFormat format(TextStream input, KeyFields fields) throws IOException {
+    private static KeySource format(TextStream input, KeyFields fields) throws IOException {
         Sample sample = Sample.of(input.head());
         boolean hasColumns = fields.key() != null || fields.namesNumberColumns();
         if (KeyFields.LINE.equals(fields.key())
                 || sample.content().isEmpty()
                 || sample.content().get(0).length() > MAX_LINE_BYTES
                 || (!hasColumns && otherThanList(input) == null)) {
-            return new PlainList(false);
+            return new PlainList(input, /* anyEnding= */ true, /* keepsEmptyLines= */ false);
         }
         if (isJson(sample)) {
             throw new InvalidLineException(
@@ -169,7 +164,7 @@ public final class KeyReader {
         if (delimiter != null && !hasColumns && sample.content().size() == 1) {
             throw InvalidLineException.needingField(1, "this looks like a list on one line; write one key per line");
         }
-        return new KeyTable(sample, delimiter == null ? Delimiter.COMMA : delimiter, fields);
+        return new KeyTable(input, sample, delimiter == null ? Delimiter.COMMA : delimiter, fields);
     }
 
     /** Makes this reader replace each key by a value with a name. If the value is empty, the line is skipped with a warning. */
@@ -196,14 +191,8 @@ public final class KeyReader {
         return entry.key().getBytes(ISO_8859_1);
     }
 
-    /** Returns the number of requests that the current line stands for. */
-    long requests() {
-        return entry.requests();
-    }
-
-    /** Returns the bytes that the current line transferred; 0 if the file does not say. */
-    long bytes() {
-        return entry.bytes();
+    Entry entry() {
+        return entry;
     }
 
     boolean hasBytes() {
@@ -217,7 +206,7 @@ public final class KeyReader {
 
     /** Returns whether the file is a list with LF line endings that needed no decoding, so that there is nothing to report. */
     public boolean isPlainList() {
-        return steps.isEmpty() && source instanceof LineKeys keys && keys.format() instanceof PlainList;
+        return steps.isEmpty() && source instanceof PlainList;
     }
 
     /** Returns what was detected, such as {@code access log, key: url (gzip)}. */

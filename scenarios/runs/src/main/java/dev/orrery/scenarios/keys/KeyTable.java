@@ -2,10 +2,12 @@ package dev.orrery.scenarios.keys;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.input.Anomalies;
+import dev.orrery.scenarios.input.Cells;
 import dev.orrery.scenarios.input.Delimiter;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.Lines;
 import dev.orrery.scenarios.input.Sample;
+import dev.orrery.scenarios.input.TextStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +18,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** A table with a column of keys, and optionally columns of request counts and bytes. */
-final class KeyTable implements KeyFormat {
+final class KeyTable extends LineKeys {
     private static final String COLUMNS_CHANGE = "the columns change on this line; split the file here";
     private static final List<String> KEY_NAMES = List.of("key", "keys", "cachekey");
     private static final List<String> REQUEST_NAMES =
@@ -27,7 +29,6 @@ final class KeyTable implements KeyFormat {
     private static final Pattern NUMBER = Pattern.compile("[-+]?\\d[\\d.,]*");
     private static final Pattern COLUMN_NUMBER = Pattern.compile("[1-9]\\d{0,5}");
     private static final Pattern UNIQ_COUNT = Pattern.compile("(?: +\\d+|\\d{7,9}) \\S+");
-    private static final Pattern TOTAL = Pattern.compile("(?i)(?:grand )?totals?:?|sum");
     private static final int MISSING = -1;
     private static final long MAX_NUMBER = 1L << 50;
 
@@ -46,7 +47,8 @@ final class KeyTable implements KeyFormat {
 
     private long requestsSoFar;
 
-    KeyTable(Sample sample, Delimiter delimiter, KeyFields fields) throws InvalidLineException {
+    KeyTable(TextStream input, Sample sample, Delimiter delimiter, KeyFields fields) throws InvalidLineException {
+        super(input, true, KeyReader.MAX_LINE_BYTES);
         this.delimiter = delimiter;
         List<List<String>> rows = sample.lines().stream()
                 .map(line -> line.startsWith(Sample.FIELDS) ? columnsOfLog(line) : delimiter.split(line))
@@ -207,7 +209,7 @@ final class KeyTable implements KeyFormat {
         long count = requests == MISSING ? 1 : number(cells, requests, number);
         if (requests != MISSING
                 && count == requestsSoFar
-                && TOTAL.matcher(cells.get(key)).matches()) {
+                && Cells.TOTAL.matcher(cells.get(key)).matches()) {
             anomalies.add("skipped %s with the total of the rows above", number);
             return null;
         }

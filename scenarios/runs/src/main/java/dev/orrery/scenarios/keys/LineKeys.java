@@ -7,11 +7,22 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** The keys in the lines of a list or a table. */
-record LineKeys(Lines lines, KeyFormat format, boolean startsAsText) implements KeySource {
+abstract class LineKeys implements KeySource {
+    private final Lines lines;
+    private final boolean startsAsText;
+
+    LineKeys(TextStream input, boolean anyEnding, int maxLineBytes) {
+        lines = new Lines(input.content(), anyEnding, maxLineBytes);
+        startsAsText = input.whyNotText() == null;
+    }
+
+    /** Parses the entry that starts with a line, and may continue on the following lines. Returns null if it has no key. */
+    abstract @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException;
+
     @Override
-    public KeyFormat.@Nullable Entry next(Anomalies anomalies) throws IOException {
+    public @Nullable Entry next(Anomalies anomalies) throws IOException {
         for (String line = lines.next(); line != null; line = lines.next()) {
-            KeyFormat.Entry parsed = format.parse(withoutTracesOfJoining(line, anomalies), lines, anomalies);
+            Entry parsed = parse(withoutTracesOfJoining(line, anomalies), lines, anomalies);
             if (parsed != null) {
                 return parsed;
             }
@@ -34,15 +45,5 @@ record LineKeys(Lines lines, KeyFormat format, boolean startsAsText) implements 
     @Override
     public long line() {
         return lines.number();
-    }
-
-    @Override
-    public boolean hasBytes() {
-        return format.hasBytes();
-    }
-
-    @Override
-    public String description() {
-        return format.description();
     }
 }

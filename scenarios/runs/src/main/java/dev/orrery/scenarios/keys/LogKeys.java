@@ -17,7 +17,11 @@ final class LogKeys implements KeySource {
     private final String name;
     private final Function<LoggedRequest, @Nullable String> key;
 
-    LogKeys(RequestReader log, String name, Function<LoggedRequest, @Nullable String> key) {
+    LogKeys(RequestReader log, KeyFields fields, String name, Function<LoggedRequest, @Nullable String> key)
+            throws InvalidLineException {
+        if (fields.namesNumberColumns()) {
+            throw new InvalidLineException(1, "this is a request log, so it has no columns for requests or bytes");
+        }
         this.log = log;
         this.name = name;
         this.key = key;
@@ -25,24 +29,19 @@ final class LogKeys implements KeySource {
 
     /** Takes the keys from one field. */
     static LogKeys of(RequestReader log, KeyFields fields) throws InvalidLineException {
-        if (fields.namesNumberColumns()) {
-            throw new InvalidLineException(1, "this is an access log, so it has no columns for requests or bytes");
-        }
-        String given = fields.key() != null ? fields.key() : fields.hashedByBalancer();
+        String given = fields.key();
         String name = given != null ? given.toLowerCase(Locale.ROOT) : log.field("key") != null ? "key" : "url";
         if (log.field(name) == null) {
             throw InvalidLineException.needingField(
                     1,
-                    (fields.key() == null && given != null ? "the balancer hashes " + given + ", but " : "")
-                            + "this access log has no field '" + name + "'; its fields are "
-                            + String.join(", ", log.fieldNames())
-                            + ". For exact results, extract the hashed value into a file with one key per line");
+                    "this access log has no field '" + name + "'; its fields are "
+                            + String.join(", ", log.fieldNames()));
         }
-        return new LogKeys(log, name, request -> log.field(name));
+        return new LogKeys(log, fields, name, request -> log.field(name));
     }
 
     @Override
-    public KeyFormat.@Nullable Entry next(Anomalies anomalies) throws IOException {
+    public @Nullable Entry next(Anomalies anomalies) throws IOException {
         for (LoggedRequest request = log.next(); request != null; request = log.next()) {
             if (log.has(LogField.REQUEST) && request.key().isEmpty()) {
                 anomalies.add("skipped %s with an invalid request, which reaches no server", line());
@@ -58,7 +57,7 @@ final class LogKeys implements KeySource {
                                     + " log lacks them in %s",
                             line());
                 }
-                return new KeyFormat.Entry(value, 1, request.bytes());
+                return new Entry(value, 1, log.bytes());
             }
         }
         return null;

@@ -2,14 +2,17 @@ package dev.orrery.scenarios.keys;
 
 import dev.orrery.scenarios.input.Anomalies;
 import dev.orrery.scenarios.input.Lines;
+import dev.orrery.scenarios.input.TextStream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A file with one key per line.
- *
- * @param keepsEmptyLines whether an empty line is the empty key
- */
-record PlainList(boolean keepsEmptyLines) implements KeyFormat {
+/** A file with one key per line. */
+final class PlainList extends LineKeys {
+    private final boolean keepsEmptyLines;
+
+    PlainList(TextStream input, boolean anyEnding, boolean keepsEmptyLines) {
+        super(input, anyEnding, keepsEmptyLines ? KeyReader.MAX_WHOLE_LINE_BYTES : KeyReader.MAX_LINE_BYTES);
+        this.keepsEmptyLines = keepsEmptyLines;
+    }
 
     @Override
     public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) {

@@ -33,7 +33,6 @@ final class Columns {
     /** Whether a success flag overrides an error status, as in a load test that expects that status. */
     final boolean trustsFlag;
 
-    private final List<Integer> skipped = new ArrayList<>();
     private final Set<LogField> chosenByUser = EnumSet.noneOf(LogField.class);
     private final List<List<String>> sample = new ArrayList<>();
 
@@ -224,12 +223,6 @@ final class Columns {
         return fields.containsKey(field);
     }
 
-    /** Stops reading a field, which is then neither present nor {@linkplain #ignored ignored}. */
-    void skip(LogField field) {
-        IntStream.of(indices(field)).forEach(skipped::add);
-        fields.remove(field);
-    }
-
     int[] indices(LogField field) {
         return fields.getOrDefault(field, NONE);
     }
@@ -294,7 +287,6 @@ final class Columns {
         fields.values().stream()
                 .flatMapToInt(IntStream::of)
                 .forEach(index -> ignored.remove(rows.names().get(index)));
-        skipped.forEach(index -> ignored.remove(rows.names().get(index)));
         return ignored.stream().map(Lines::shown).toList();
     }
 

@@ -126,9 +126,9 @@ final class JsonRows implements Rows {
         try {
             if (EdnReader.firstValue(new String(text.getBytes(ISO_8859_1), UTF_8)) instanceof Map<?, ?> fields) {
                 fields.forEach((name, value) -> {
-                    Node field = child(root, word(name));
+                    Node field = child(root, Keyword.nameOf(name));
                     if (field != null) {
-                        set(field, value == null ? null : word(value));
+                        set(field, value == null ? null : Keyword.nameOf(value));
                     }
                 });
             }
@@ -136,10 +136,6 @@ final class JsonRows implements Rows {
         } catch (UnreadableHistoryException invalid) {
             return Line.UNREADABLE;
         }
-    }
-
-    private static String word(Object value) {
-        return value instanceof Keyword keyword ? keyword.name() : String.valueOf(value);
     }
 
     private void readObject(JsonParser parser, Node node) {

@@ -154,7 +154,8 @@ public final class LogClock {
         return parser(stamp).zone();
     }
 
-    long resolution() {
+    /** Returns the nanoseconds between two possible timestamps, such as a second for nginx's {@code $time_local}. */
+    public long resolution() {
         return parser(stamp).resolution();
     }
 

@@ -14,11 +14,9 @@ import java.util.Objects;
  * @param outcome {@code OK}, {@code FAILED}, {@code UNKNOWN} or {@code IN_PROGRESS}
  * @param message the tool's explanation of a failure, such as the text of a failed assertion
  * @param key the field named key, or else the URL with its query, with one character per byte
- * @param client the client's address without its port
  * @param pool the backend, upstream or target group
  * @param server the last server that the balancer tried
  * @param retriedAfter the first server that the balancer tried, if it then tried again
- * @param bytes the size of the response; 0 if the log lacks it
  */
 public record LoggedRequest(
         long start,
@@ -28,11 +26,10 @@ public record LoggedRequest(
         Outcome outcome,
         String message,
         String key,
-        String client,
+
         String pool,
         String server,
-        String retriedAfter,
-        long bytes) {
+        String retriedAfter) {
     /** A time that the log lacks. */
     public static final long UNKNOWN = Long.MIN_VALUE;
 
@@ -43,6 +40,6 @@ public record LoggedRequest(
         String status = operation.outcome().name().toLowerCase(Locale.ROOT);
         Outcome outcome = Objects.requireNonNull(Outcomes.ofWord(status));
         String error = Objects.toString(operation.error(), "");
-        return new LoggedRequest(start, duration, operation.f(), status, outcome, error, "", "", "", "", "", 0);
+        return new LoggedRequest(start, duration, operation.f(), status, outcome, error, "", "", "", "");
     }
 }

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.log;
 
 import dev.orrery.scenarios.input.Anomalies;
+import dev.orrery.scenarios.input.Cells;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.Lines;
 import dev.orrery.scenarios.input.TextStream;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 public final class RequestReader {
     // vegeta logs whole response bodies.
     private static final int MAX_LINE_BYTES = 1 << 24;
-    private static final Pattern TOTAL = Pattern.compile("(?i)(?:grand )?totals?:?|sum");
 
     /** A comment, a line with a log level, or a change of HAProxy's state. Any other skipped line may have been a request. */
     private static final Pattern DIAGNOSTIC = Pattern.compile(
@@ -109,7 +109,7 @@ public final class RequestReader {
         rejectTotal(line);
         fields.read();
         boolean isFinished = clock.duration() != LoggedRequest.UNKNOWN || !clock.hasDurations();
-        RowOutcome.Result result = outcomes.read(isFinished, filter.isGrpc(), line);
+        RowOutcome.Result result = outcomes.read(isFinished, filter.isGrpc, line);
         return new LoggedRequest(
                 clock.start(),
                 isUnmeasured(result) ? LoggedRequest.UNKNOWN : clock.duration(),
@@ -118,11 +118,9 @@ public final class RequestReader {
                 result.outcome(),
                 result.message(),
                 fields.key(),
-                fields.client(),
                 Lines.decoded(columns.get(LogField.POOL)),
                 Lines.decoded(fields.server()),
-                Lines.decoded(fields.retriedAfter()),
-                fields.bytes());
+                Lines.decoded(fields.retriedAfter()));
     }
 
     /** Returns whether k6 got no connection. Its durations exclude connecting, so it logs 0 however long it waited. */
@@ -139,15 +137,15 @@ public final class RequestReader {
                 && totalDuration > 0
                 && IntStream.range(0, columns.rows.names().size())
                         .mapToObj(columns.rows::get)
-                        .anyMatch(TOTAL.asMatchPredicate())) {
+                        .anyMatch(Cells.TOTAL.asMatchPredicate())) {
             throw new InvalidLineException(line, "this row is the total of the rows above, not a request; remove it");
         }
         totalDuration += Math.max(0, clock.duration());
     }
 
-    /** Leaves a field of the following requests empty, which saves the time to read it. */
-    public void skip(LogField field) {
-        columns.skip(field);
+    /** Returns the size of the current response; 0 if the log lacks it. */
+    public long bytes() {
+        return fields.bytes();
     }
 
     /** Returns a field of the current request: an empty string if it has no value, or null if the log has no such field. */
@@ -178,7 +176,7 @@ public final class RequestReader {
 
     /** Returns whether the log has every request that failed. */
     public boolean hasAllFailures() {
-        return has(LogField.STATUS) && !omitsTimeouts() && !filter.hasPartialDurations();
+        return has(LogField.STATUS) && !omitsTimeouts() && !filter.hasPartialDurations;
     }
 
     /** Returns whether the log lacks the requests that got no response. */
@@ -189,11 +187,6 @@ public final class RequestReader {
     /** Returns the meaning of the log's times. */
     public LogClock clock() {
         return clock;
-    }
-
-    /** Returns the nanoseconds between two possible timestamps, such as a second for nginx's {@code $time_local}. */
-    public long resolution() {
-        return clock.resolution();
     }
 
     /** Returns the number of the last line that was read, from 1. */
@@ -226,7 +219,7 @@ public final class RequestReader {
 
     /** Returns the number of iterations so far that k6 could not start. */
     public long dropped() {
-        return filter.dropped();
+        return filter.dropped;
     }
 
     /** Returns the number of lines so far that seem to be requests, but could not be read. */
@@ -251,7 +244,7 @@ public final class RequestReader {
 
     /** Returns why the durations may not be the whole latencies, or null. */
     public @Nullable String durationDoubt() {
-        return filter.hasPartialDurations() ? RowFilter.LOGASAP : columns.ambiguity(LogField.DURATION);
+        return filter.hasPartialDurations ? RowFilter.LOGASAP : columns.ambiguity(LogField.DURATION);
     }
 
     /** Returns why the statuses may not be those that the clients got, or null. */

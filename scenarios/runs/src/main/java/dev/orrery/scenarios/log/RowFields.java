@@ -109,7 +109,7 @@ final class RowFields {
                 line.method().isEmpty() || name.startsWith(line.method()) ? name : (line.method() + " " + name).trim());
     }
 
-    String client() {
+    private String client() {
         String address = columns.get(LogField.CLIENT);
         if (address.startsWith("[") && address.contains("]")) {
             return address.substring(1, address.indexOf(']'));

@@ -22,9 +22,11 @@ final class RowFilter {
     final JMeterSamples jmeter;
     long checks;
     long failedChecks;
-    private long dropped;
-    private boolean isGrpc;
-    private boolean hasPartialDurations;
+    long dropped;
+    boolean hasPartialDurations;
+
+    /** Whether the current row is a gRPC call by k6. */
+    boolean isGrpc;
 
     RowFilter(Columns columns, Anomalies anomalies) {
         this.columns = columns;
@@ -94,18 +96,5 @@ final class RowFilter {
         return (isGrpc || metric.equals("http_req_duration")) && !value.isEmpty()
                 ? null
                 : "skipped %s with other metrics than the duration of a request";
-    }
-
-    /** Returns whether the current row is a gRPC call by k6. */
-    boolean isGrpc() {
-        return isGrpc;
-    }
-
-    boolean hasPartialDurations() {
-        return hasPartialDurations;
-    }
-
-    long dropped() {
-        return dropped;
     }
 }

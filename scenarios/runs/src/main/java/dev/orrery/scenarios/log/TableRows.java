@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.log;
 
+import dev.orrery.scenarios.input.Cells;
 import dev.orrery.scenarios.input.Delimiter;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.Lines;
@@ -15,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 final class TableRows implements Rows {
     private static final Pattern JMETER = Pattern.compile("\\d{13},\\d+,.*,(?:text|bin|),(?:true|false),.*");
     private static final Pattern VEGETA = Pattern.compile("\\d{19},\\d{1,3},\\d+,\\d+,\\d+,.*");
-    private static final Pattern DECIMAL_COMMA =
-            Pattern.compile("-?(?:\\d+|[1-9]\\d{0,2}(?:\\.\\d{3})+),\\d+(?:[eE][-+]?\\d+)?");
-    private static final Pattern MAYBE_GROUPED = Pattern.compile("-?[1-9]\\d{0,2}(?:[.,]\\d{3})+");
 
     private final Delimiter delimiter;
     private final List<String> names;
@@ -40,9 +38,7 @@ final class TableRows implements Rows {
         hasDecimalCommas = delimiter != Delimiter.COMMA
                 && sample.stream()
                         .flatMap(row -> delimiter.split(row).stream())
-                        .anyMatch(cell -> DECIMAL_COMMA.matcher(cell).matches()
-                                && (delimiter == Delimiter.SEMICOLON
-                                        || !MAYBE_GROUPED.matcher(cell).matches()));
+                        .anyMatch(cell -> Cells.provesDecimalCommas(cell, delimiter.separator()));
     }
 
     private static List<String> names(String first, List<String> cells) {
@@ -106,20 +102,20 @@ final class TableRows implements Rows {
         String cell = cells != null
                 ? cells.get(field)
                 : line.substring(starts[field], starts[field + 1] - 1).trim();
-        return cell.equals("null") || cell.equals("nil") || cell.equals("None") ? "" : cell;
+        return Cells.isMissing(cell) ? "" : cell;
     }
 
     @Override
     public String number(int field) {
         String cell = get(field);
-        if (hasDecimalCommas && DECIMAL_COMMA.matcher(cell).matches()) {
+        if (hasDecimalCommas && Cells.DECIMAL_COMMA.matcher(cell).matches()) {
             return cell.replace(".", "").replace(',', '.');
         }
         // Beside decimal commas, and in JMeter's integers, the point in 1.234 may separate thousands.
         return (hasDecimalCommas
                                 || (delimiter == Delimiter.SEMICOLON
                                         && names.get(field).equals("elapsed")))
-                        && MAYBE_GROUPED.matcher(cell).matches()
+                        && Cells.MAYBE_GROUPED.matcher(cell).matches()
                 ? "ambiguous"
                 : cell;
     }

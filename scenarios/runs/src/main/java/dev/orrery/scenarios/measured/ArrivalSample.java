@@ -84,20 +84,24 @@ public final class ArrivalSample {
         }
 
         String bytes = field == null ? request.key() : Objects.requireNonNullElse(log.field(field), "");
-        earliest.add(new Entry(start(request, log, total), log.line(), work(log), Lines.decoded(bytes)));
+        earliest.add(new Entry(start(request, total), log.line(), work(log), Lines.decoded(bytes)));
         if (++total > MAX_REQUESTS) {
             earliest.pollLast();
         }
     }
 
     /** Returns the start of a request in nanoseconds. Whole seconds are spread at random, so that they do not arrive in bursts. */
-    public static long start(LoggedRequest request, RequestReader log, long ordinal) {
-        long spread = Math.floorMod(Mix.combine(request.start(), ordinal), Math.max(1, log.resolution())) / 1000 * 1000;
+    private long start(LoggedRequest request, long ordinal) {
+        long spread = Math.floorMod(
+                        Mix.combine(request.start(), ordinal),
+                        Math.max(1, log.clock().resolution()))
+                / 1000
+                * 1000;
         return request.start() + (isCoarse(log) ? spread : 0);
     }
 
     private static boolean isCoarse(RequestReader log) {
-        return log.resolution() > MILLISECOND;
+        return log.clock().resolution() > MILLISECOND;
     }
 
     /** Returns the service time of the current request in nanoseconds, or {@link TimedRequest#NO_WORK}. */
@@ -146,7 +150,10 @@ public final class ArrivalSample {
     /** Returns the detected format, and how the requests were derived from it. */
     public String description() {
         return log.description()
-                + (isCoarse(log) ? ", spread at random within each " + Durations.format(log.resolution()) : "")
+                + (isCoarse(log)
+                        ? ", spread at random within each "
+                                + Durations.format(log.clock().resolution())
+                        : "")
                 + (field == null && !log.has(LogField.KEY) ? ", without keys" : "")
                 + ", service times from " + (log.field(WORK) == null ? "'cpu'" : WORK);
     }

@@ -170,15 +170,6 @@ final class KeyReaderTest {
                 KeyCounts.read(open(table.replace('~', '\n'), null)).warnings().size());
     }
 
-    @Test
-    void theBalancersKeyIsTheDefaultFieldOfALog() throws Exception {
-        assertEquals(
-                List.of("192.0.2.1"), keys(KeyReader.open(stream(LOG), new KeyFields(null, null, null, "client"))));
-        assertThrows(
-                InvalidLineException.class,
-                () -> KeyReader.open(stream(LOG), new KeyFields(null, null, null, "$cookie_id")));
-    }
-
     @ParameterizedTest
     @ValueSource(
             strings = {

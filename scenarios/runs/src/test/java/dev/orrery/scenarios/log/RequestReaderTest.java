@@ -58,12 +58,15 @@ final class RequestReaderTest {
                         Outcome.FAILED,
                         "",
                         "/a?b",
-                        "192.0.2.1",
                         "p",
                         "10.0.0.2:80",
-                        log.contains("10.0.0.1:80, ") ? "10.0.0.1:80" : "",
-                        7)),
+                        log.contains("10.0.0.1:80, ") ? "10.0.0.1:80" : "")),
                 read(log));
+        RequestReader reader = RequestReader.open(
+                new ByteArrayInputStream(expanded(log).getBytes(StandardCharsets.UTF_8)), LogOptions.DETECT);
+        reader.next();
+        assertEquals("192.0.2.1", reader.field("client"));
+        assertEquals(7, reader.bytes());
     }
 
     @ParameterizedTest

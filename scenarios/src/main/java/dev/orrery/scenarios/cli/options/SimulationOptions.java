@@ -61,11 +61,6 @@ public final class SimulationOptions {
         if (nanos != null && (nanos < MIN_SERVICE_NANOS || nanos > MAX_SERVICE_NANOS)) {
             throw new IllegalArgumentException("--service-time must be from 1us to 1m, not " + serviceTime);
         }
-        return new SimulationInput(
-                new ReplayWindow(chosen.placement().members().size()),
-                placement,
-                chosen.isConfigured(),
-                workers,
-                nanos);
+        return new SimulationInput(new ReplayWindow(chosen.placement().members().size()), placement, workers, nanos);
     }
 }

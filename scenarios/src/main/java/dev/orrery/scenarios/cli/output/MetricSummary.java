@@ -222,9 +222,9 @@ final class MetricSummary {
 
     private void addBackends(CapacityFigures capacity) {
         BackendTable.hitRate(capacity.backends()).ifPresent(rate -> addFigure("hit rate", rate));
-        List<List<String>> table = BackendTable.of(capacity);
+        Table table = BackendTable.of(capacity);
         lines.addAll(TextLayout.table(
-                table.get(0), table.stream().skip(1).limit(MAX_BACKENDS).toList(), 1));
+                table.columns(), table.rows().stream().limit(MAX_BACKENDS).toList(), 1));
         if (capacity.backends().size() > MAX_BACKENDS) {
             addFigure(
                     "",

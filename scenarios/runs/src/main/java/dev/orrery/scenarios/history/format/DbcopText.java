@@ -40,7 +40,7 @@ final class DbcopText {
     static History read(HistoryText text) throws UnreadableHistoryException {
         SessionHistory history = new SessionHistory();
         int[] session = {0};
-        TextLines.forEach(text, (line, place, source) -> {
+        TextLines.forEach(text, (line, place) -> {
             if (SEPARATOR.matcher(line).matches()) {
                 session[0]++;
             } else if (!line.startsWith(COMMENT)) {
@@ -51,7 +51,7 @@ final class DbcopText {
                     end = transaction.end();
                 }
                 if (end < line.length()) {
-                    throw source.error(place + end, "expected a transaction such as [x:=1 y==2 z==?]");
+                    throw text.error(place + end, "expected a transaction such as [x:=1 y==2 z==?]");
                 }
             }
         });

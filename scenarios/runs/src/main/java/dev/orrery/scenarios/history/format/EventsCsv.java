@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.history.format;
 
+import dev.orrery.scenarios.input.Cells;
 import dev.orrery.scenarios.input.CsvRow;
 import dev.orrery.scenarios.input.CsvRow.Cell;
 import dev.orrery.sim.history.History;
@@ -32,10 +33,6 @@ final class EventsCsv {
     private static final Pattern WHOLE = Pattern.compile("-?(0|[1-9]\\d{0,17})");
     private static final Pattern PADDED = Pattern.compile("0\\d+");
     private static final Pattern DECIMAL = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d{1,3})?");
-    private static final Pattern DECIMAL_COMMA =
-            Pattern.compile("-?(\\d+|[1-9]\\d{0,2}(\\.\\d{3})+),\\d+([eE][-+]?\\d{1,3})?");
-    private static final Pattern MAYBE_GROUPED = Pattern.compile("-?[1-9]\\d{0,2}([.,]\\d{3})+");
-    private static final List<String> MISSING = List.of("", "null", "nil", "None");
 
     private final HistoryText source;
     private final String text;
@@ -125,10 +122,8 @@ final class EventsCsv {
         hasDecimalCommas = false;
         int start = at;
         while (at < end && separator != ',' && !hasDecimalCommas) {
-            hasDecimalCommas = line(end).stream()
-                    .map(Cell::text)
-                    .anyMatch(word -> DECIMAL_COMMA.matcher(word).matches()
-                            && (separator == ';' || !MAYBE_GROUPED.matcher(word).matches()));
+            hasDecimalCommas =
+                    line(end).stream().map(Cell::text).anyMatch(word -> Cells.provesDecimalCommas(word, separator));
         }
         at = start;
     }
@@ -173,7 +168,7 @@ final class EventsCsv {
         if (column.text().equalsIgnoreCase("key") || column.text().equalsIgnoreCase("k")) {
             return !WHOLE.matcher(word).matches()
                     && (DECIMAL.matcher(word).matches()
-                            || DECIMAL_COMMA.matcher(word).matches());
+                            || Cells.DECIMAL_COMMA.matcher(word).matches());
         }
         return cell.quoted() && PADDED.matcher(word).matches();
     }
@@ -187,17 +182,17 @@ final class EventsCsv {
                 throw source.error(cell.offset(), malformed.what());
             }
         }
-        if (MISSING.contains(word) && !cell.quoted()) {
+        if (Cells.isMissing(word) && !cell.quoted()) {
             return null;
         }
         if (WHOLE.matcher(word).matches()) {
             return Long.valueOf(word);
         }
-        if (hasDecimalCommas && DECIMAL_COMMA.matcher(word).matches()) {
+        if (hasDecimalCommas && Cells.DECIMAL_COMMA.matcher(word).matches()) {
             return JsonEvents.number(new BigDecimal(word.replace(".", "").replace(',', '.')));
         }
         boolean isAmbiguous = hasDecimalCommas || (word.contains(",") && !cell.quoted());
-        if (isAmbiguous && MAYBE_GROUPED.matcher(word).matches()) {
+        if (isAmbiguous && Cells.MAYBE_GROUPED.matcher(word).matches()) {
             throw source.error(
                     cell.offset(),
                     word + " may have a thousands separator: write all numbers with a decimal point and without"

@@ -72,7 +72,7 @@ final class FastlinReader {
         return text.lines().findFirst().orElse("").strip();
     }
 
-    private void line(String line, int place, HistoryText unused) throws UnreadableHistoryException {
+    private void line(String line, int place) throws UnreadableHistoryException {
         if (line.startsWith("#")) {
             return;
         }

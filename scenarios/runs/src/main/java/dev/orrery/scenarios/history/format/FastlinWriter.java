@@ -48,7 +48,7 @@ final class FastlinWriter {
         }
         Set<Object> inserted = requireUniqueValues(operations);
         Map<Object, Long> numbers = numbers(structure, operations);
-        long[] times = times(history);
+        long[] times = IntervalHistory.positions(history, 1);
         boolean usesPolylinTag = forPolylin && structure == DataStructure.PRIORITY_QUEUE;
         out.append("# ")
                 .append(usesPolylinTag ? DataStructure.PQUEUE : structure.tag())
@@ -82,12 +82,7 @@ final class FastlinWriter {
     }
 
     private static void writeLine(Appendable out, String operation, long start, long end) throws IOException {
-        out.append(operation)
-                .append(' ')
-                .append(Long.toString(start))
-                .append(' ')
-                .append(Long.toString(end))
-                .append('\n');
+        out.append(operation + " " + start + " " + end + "\n");
     }
 
     /** Returns PolyLin's column with the result, which only sets have. */
@@ -197,18 +192,6 @@ final class FastlinWriter {
         ValueNumbering plain = ValueNumbering.of(values, 0, Integer.MAX_VALUE);
         values.forEach(value -> numbers.put(value, plain.of(value)));
         return numbers;
-    }
-
-    /** Returns the positions, from 1, of each operation's invocation and completion among all events. */
-    private static long[] times(History history) {
-        List<History.Event> events = history.events();
-        long[] times = new long[2 * history.size()];
-        for (int i = 0; i < events.size(); i++) {
-            Operation operation = events.get(i).operation();
-            boolean invocation = events.get(i).invocation();
-            times[2 * operation.index() + (invocation ? 0 : 1)] = i + 1L;
-        }
-        return times;
     }
 
     private static boolean isTrue(Operation operation) {

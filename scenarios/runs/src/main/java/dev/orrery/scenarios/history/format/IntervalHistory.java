@@ -99,4 +99,14 @@ final class IntervalHistory {
         }
         return history;
     }
+
+    /** Numbers the events of a history. The invocation of operation i is at index 2i, and its completion at 2i + 1. */
+    static long[] positions(History history, long first) {
+        long[] positions = new long[2 * history.size()];
+        long next = first;
+        for (History.Event event : history.events()) {
+            positions[2 * event.operation().index() + (event.invocation() ? 0 : 1)] = next++;
+        }
+        return positions;
+    }
 }

@@ -78,7 +78,7 @@ final class LimoText {
         return HistoryAssembler.assemble(reader.source, reader.events);
     }
 
-    private void line(String line, int place, HistoryText unused) throws UnreadableHistoryException {
+    private void line(String line, int place) throws UnreadableHistoryException {
         Matcher object = OBJECT.matcher(line);
         Matcher call = CALL.matcher(line);
         Matcher end = RETURN.matcher(line);

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.history.format;
 
+import dev.orrery.scenarios.history.format.SessionHistory.Transaction;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -37,8 +38,6 @@ final class PolysiText {
 
     private PolysiText() {}
 
-    private record Transaction(int session, boolean committed, List<ReadOrWrite> parts) {}
-
     static boolean recognizes(String text) {
         return text.lines().filter(line -> !line.isBlank()).findFirst().stream()
                 .anyMatch(line -> LINE.matcher(line).matches());
@@ -46,12 +45,12 @@ final class PolysiText {
 
     static History read(HistoryText text) throws UnreadableHistoryException {
         Map<List<Long>, Transaction> transactions = new LinkedHashMap<>();
-        TextLines.forEach(text, (line, place, source) -> {
+        TextLines.forEach(text, (line, place) -> {
             Matcher part = LINE.matcher(line);
             if (!part.matches()) {
-                throw source.error(place, "expected r(key,value,session,txn) or w(key,value,session,txn)");
+                throw text.error(place, "expected r(key,value,session,txn) or w(key,value,session,txn)");
             }
-            add(part, place, source, transactions);
+            add(part, place, text, transactions);
         });
         History history = History.untimed();
         for (Transaction transaction : transactions.values()) {

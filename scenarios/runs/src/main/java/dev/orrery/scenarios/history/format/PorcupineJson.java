@@ -9,7 +9,6 @@ import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,18 +146,13 @@ final class PorcupineJson {
 
     static void write(History history, Appendable out) throws IOException {
         List<History.Event> events = history.events();
-        long[] calls = new long[history.size()];
-        long[] returns = new long[history.size()];
-        for (int i = 0; i < events.size(); i++) {
-            (events.get(i).invocation() ? calls : returns)
-                    [events.get(i).operation().index()] = i;
-        }
+        long[] positions = IntervalHistory.positions(history, 0);
         String separator = "[";
         for (Operation operation : history.operations()) {
             if (operation.outcome() != Outcome.FAIL) {
                 boolean known = operation.outcome() == Outcome.OK;
-                long end = known ? returns[operation.index()] : events.size() + operation.index();
-                out.append(separator).append(line(operation, calls[operation.index()], known, end));
+                long end = known ? positions[2 * operation.index() + 1] : events.size() + operation.index();
+                out.append(separator).append(line(operation, positions[2 * operation.index()], known, end));
                 separator = ",\n";
             }
         }
@@ -171,7 +165,7 @@ final class PorcupineJson {
         if (operation.key() != null) {
             input.put("key", operation.key());
         }
-        input.put("value", withoutRecords(operation.input()));
+        input.put("value", operation.input());
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("ClientId", operation.process());
         if (!operation.client().equals(defaultName(operation.process()))) {
@@ -182,9 +176,5 @@ final class PorcupineJson {
         json.put("Output", known ? Collections.singletonMap("value", operation.output()) : Map.of("unknown", true));
         json.put("Return", end);
         return JsonValues.line(json);
-    }
-
-    private static @Nullable Object withoutRecords(@Nullable Object input) {
-        return input instanceof CompareAndSet change ? Arrays.asList(change.from(), change.to()) : input;
     }
 }

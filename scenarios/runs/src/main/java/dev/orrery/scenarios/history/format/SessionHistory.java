@@ -15,7 +15,7 @@ final class SessionHistory {
     private final List<Transaction> transactions = new ArrayList<>();
     private final Set<@Nullable Object> keysWithWrittenZero = new LinkedHashSet<>();
 
-    private record Transaction(int session, boolean committed, List<ReadOrWrite> parts) {}
+    record Transaction(int session, boolean committed, List<ReadOrWrite> parts) {}
 
     /** Adds the next transaction of a session. */
     void add(int session, boolean committed, List<ReadOrWrite> parts) {

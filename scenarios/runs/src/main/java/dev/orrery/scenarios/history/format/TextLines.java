@@ -14,7 +14,7 @@ final class TextLines {
          * @param line the line without leading and trailing blanks
          * @param place the index of its first character in the text
          */
-        void line(String line, int place, HistoryText source) throws UnreadableHistoryException;
+        void line(String line, int place) throws UnreadableHistoryException;
     }
 
     private TextLines() {}
@@ -29,8 +29,7 @@ final class TextLines {
             if (!line.isBlank()) {
                 listener.line(
                         line.strip(),
-                        start + line.length() - line.stripLeading().length(),
-                        source);
+                        start + line.length() - line.stripLeading().length());
             }
             start = end + 1;
         }
