@@ -53,21 +53,17 @@ final class PoolModel {
     /** The positions of each server's requests among the entries. */
     private final Map<Backend, List<Integer>> served = new LinkedHashMap<>();
 
-    PoolModel(List<Entry> entries, List<Backend> servers, BalanceInput input, SimulationInput settings) {
+    PoolModel(List<Entry> entries, List<Backend> servers, ChosenPlacement input, SimulationInput settings) {
         this.entries = entries;
         this.settings = settings;
         Map<String, Backend> byName = new LinkedHashMap<>();
         servers.forEach(server -> byName.put(server.server().name(), server));
         servers.forEach(server -> served.put(server, new ArrayList<>()));
-        Map<String, String> names = input.group().loggedNames();
-        entries.forEach(entry -> input.group().matchByPort(entry.logged().server(), names));
-        names.forEach((logged, name) -> byName.put(logged, byName.get(name)));
-        namesServers = entries.stream()
-                .anyMatch(entry -> byName.containsKey(entry.logged().server()));
+        namesServers = entries.stream().map(Entry::server).anyMatch(byName::containsKey);
         isCoarse = !namesServers || settings.window().isCoarse();
         for (int i = 0; i < entries.size(); i++) {
             LoggedRequest request = entries.get(i).logged();
-            Backend server = byName.get(namesServers ? request.server() : presumedServer(entries.get(i), input));
+            Backend server = byName.get(namesServers ? entries.get(i).server() : presumedServer(entries.get(i), input));
             if (server != null
                     && request.duration() >= 0
                     && request.retriedAfter().isEmpty()) {
@@ -85,7 +81,7 @@ final class PoolModel {
     }
 
     /** Returns the owner of a hashed key, or else the next server in turn. */
-    private String presumedServer(Entry entry, BalanceInput input) {
+    private String presumedServer(Entry entry, ChosenPlacement input) {
         Placement placement = input.placement();
         return input.assumed() || entry.key().isEmpty()
                 ? primaries()

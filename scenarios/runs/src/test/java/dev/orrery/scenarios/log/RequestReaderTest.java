@@ -58,12 +58,15 @@ final class RequestReaderTest {
                         Outcome.FAILED,
                         "",
                         "/a?b",
-                        "192.0.2.1",
                         "p",
                         "10.0.0.2:80",
-                        log.contains("10.0.0.1:80, ") ? "10.0.0.1:80" : "",
-                        7)),
+                        log.contains("10.0.0.1:80, ") ? "10.0.0.1:80" : "")),
                 read(log));
+        RequestReader reader = RequestReader.open(
+                new ByteArrayInputStream(expanded(log).getBytes(StandardCharsets.UTF_8)), LogOptions.DETECT);
+        reader.next();
+        assertEquals("192.0.2.1", reader.field("client"));
+        assertEquals(7, reader.bytes());
     }
 
     @ParameterizedTest
@@ -95,6 +98,8 @@ final class RequestReaderTest {
                         + "{'time':1772618400,'res':{'statusCode':500},'responseTime':'2s','msg':'request completed'}",
                 "ts,latency_s,status_code,failed~1772618400,2,200,true",
                 "ts,latency_s,status_code,error,exception~1772618400,2,200,,boom",
+                "ts,latency_s,grpc_status,error~1772618400,2,0,boom",
+                "ts,latency_s,grpc_status,success~1772618400,2,OK,false",
                 "ts,latency_s,status_code,result~1772618400,2,200,KO",
                 "end,latency,ok~2026-03-04 10:00:02,2s,0",
                 "[~ {~  'start': 1772618400,~  'took_ms': 2e3,~  'error': {'why': '}'}~ }~]"

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.PlacementSettings;
+import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.ReplayWindow;
 import dev.orrery.reports.balance.SimulationInput;
-import dev.orrery.scenarios.placement.ChosenPlacement;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.time.Durations;
 import org.jspecify.annotations.Nullable;
@@ -61,11 +61,6 @@ public final class SimulationOptions {
         if (nanos != null && (nanos < MIN_SERVICE_NANOS || nanos > MAX_SERVICE_NANOS)) {
             throw new IllegalArgumentException("--service-time must be from 1us to 1m, not " + serviceTime);
         }
-        return new SimulationInput(
-                new ReplayWindow(chosen.placement().members().size()),
-                placement,
-                chosen.isConfigured(),
-                workers,
-                nanos);
+        return new SimulationInput(new ReplayWindow(chosen.placement().members().size()), placement, workers, nanos);
     }
 }
