@@ -200,7 +200,8 @@ public final class SimulationReport {
         if (pool.isCoarse
                 || comparison.entries.stream().allMatch(entry -> entry.logged().duration() < 0)) {
             warnings.add(
-                    "this log shows the capacity only roughly or not at all. Log the server, and times in milliseconds:"
+                    "this log shows the capacity only roughly or not at all, and even a bound assumes random arrivals within each timestamp."
+                            + " Log the server, and times in milliseconds:"
                             + " $upstream_addr, $msec and $request_time in nginx, or option httplog in HAProxy");
         }
 

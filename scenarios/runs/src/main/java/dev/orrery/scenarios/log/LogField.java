@@ -27,7 +27,7 @@ public enum LogField {
     URL("requesturi url uri path requesturl requestpath xenvoyoriginpath urloriginal urlpath"),
     STATUS("status outcome statuscode httpstatus responsecode responsestatus code result state type"),
     /** A word that can report a failure or a timeout beside a successful status. */
-    OUTCOME("outcome status result"),
+    OUTCOME("outcome status result success succeeded ok"),
     /** The status of a gRPC call, which fails with the HTTP status 200. */
     GRPC("grpcstatus grpccode grpcstatuscode rpcgrpcstatuscode upstreamhttpgrpcstatus upstreamtrailergrpcstatus"
             + " senthttpgrpcstatus senttrailergrpcstatus"),

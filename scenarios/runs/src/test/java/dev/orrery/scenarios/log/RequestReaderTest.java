@@ -99,6 +99,7 @@ final class RequestReaderTest {
                 "ts,latency_s,status_code,failed~1772618400,2,200,true",
                 "ts,latency_s,status_code,error,exception~1772618400,2,200,,boom",
                 "ts,latency_s,grpc_status,error~1772618400,2,0,boom",
+                "ts,latency_s,success,ok~1772618400,2,true,false",
                 "ts,latency_s,grpc_status,success~1772618400,2,OK,false",
                 "ts,latency_s,status_code,result~1772618400,2,200,KO",
                 "end,latency,ok~2026-03-04 10:00:02,2s,0",
