@@ -151,7 +151,7 @@ public final class ResultJson {
                 checks,
                 operations,
                 latency,
-                new OutagesWithImpact(
+                new OutagesWithDetails(
                         keys.key("outages", RunResult::outages, list(OUTAGE), List.of()),
                         keys.key("impact", RunResult::impact, object(ResultJson::impact), ImpactTable.NONE)),
                 keys.key("zones", RunResult::zones, list(object(ResultJson::zone)), List.of()),

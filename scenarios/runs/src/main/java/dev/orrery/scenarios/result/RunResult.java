@@ -89,7 +89,7 @@ public record RunResult(
     public RunResult {
         checks = List.copyOf(checks);
         latency = List.copyOf(latency);
-        outages = outages instanceof OutagesWithImpact ? outages : List.copyOf(outages);
+        outages = outages instanceof OutagesWithDetails ? outages : List.copyOf(outages);
         zones = List.copyOf(zones);
         goals = List.copyOf(goals);
         thresholds = List.copyOf(thresholds);
@@ -159,7 +159,7 @@ public record RunResult(
     /** Returns what each fault did to the clients. The table is empty in a sweep, and in a result of an earlier version. */
     @API(status = INTERNAL)
     public ImpactTable impact() {
-        return outages instanceof OutagesWithImpact carrier ? carrier.impact : ImpactTable.NONE;
+        return outages instanceof OutagesWithDetails carrier ? carrier.impact : ImpactTable.NONE;
     }
 
     /** Returns the notices about several nodes that had an exclusive role, such as leader, at the same time. */

@@ -9,7 +9,7 @@ import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.MetricFigures;
 import dev.orrery.scenarios.result.Outage;
-import dev.orrery.scenarios.result.OutagesWithImpact;
+import dev.orrery.scenarios.result.OutagesWithDetails;
 import dev.orrery.scenarios.result.RunResult.MessageCounts;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.Simulation;
@@ -84,7 +84,7 @@ record ReportFigures(
         return new ReportFigures(
                 latency,
                 new LatencySplit(successful.due(), requests.ledger().sent(), setup.latencyParts()).of(latency),
-                new OutagesWithImpact(outages, new FaultImpact(setup, requests).table()),
+                new OutagesWithDetails(outages, new FaultImpact(setup, requests).table()),
                 ClientsByZone.of(setup, requests),
                 AttemptFigures.of(history, setup.retries(), end),
                 plan,

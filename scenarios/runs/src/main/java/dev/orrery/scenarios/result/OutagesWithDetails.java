@@ -4,12 +4,12 @@ import java.util.AbstractList;
 import java.util.List;
 
 /** The outages of a {@link RunResult}, which also carry its impact table, because a released record cannot gain a component. */
-public final class OutagesWithImpact extends AbstractList<Outage> {
+public final class OutagesWithDetails extends AbstractList<Outage> {
     private final List<Outage> outages;
     final ImpactTable impact;
 
     /** Copies the list. */
-    public OutagesWithImpact(List<Outage> outages, ImpactTable impact) {
+    public OutagesWithDetails(List<Outage> outages, ImpactTable impact) {
         this.outages = List.copyOf(outages);
         this.impact = impact;
     }
