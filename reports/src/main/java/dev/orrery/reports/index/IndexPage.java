@@ -70,11 +70,11 @@ public final class IndexPage {
         RunResult result = entry.result();
         row.element(
                 "a",
-                Verdicts.mark(IndexRow.verdict(result)),
+                Verdicts.mark(Verdicts.of(result)),
                 "href",
                 link(entry.folder().resolve(RunFolder.REPORT)),
                 "class",
-                "mark " + IndexRow.verdict(result).word(),
+                "mark " + Verdicts.of(result).word(),
                 "title",
                 result.source().seed().brief());
     }

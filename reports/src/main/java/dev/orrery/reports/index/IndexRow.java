@@ -1,6 +1,7 @@
 package dev.orrery.reports.index;
 
 import dev.orrery.reports.index.RunCollection.Entry;
+import dev.orrery.reports.page.Verdicts;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.wording.RunWording;
@@ -62,14 +63,14 @@ public record IndexRow(String tone, String kind, String title, String headline, 
     static IndexRow ofRuns(String name, List<Entry> runs) {
         // The words for the verdicts happen to sort from worst to best.
         Entry worst = runs.stream()
-                .min(Comparator.comparing(run -> verdict(run.result()).word()))
+                .min(Comparator.comparing(run -> Verdicts.of(run.result()).word()))
                 .orElseThrow();
         RunResult result = worst.result();
         String words = Breach.in(result).stream()
                 .map(breach -> breach.isCheck() ? breach.title() : breach.name() + " " + breach.detail())
                 .collect(Collectors.joining(", "));
         if (result.outcome().verdict() == Verdict.PASS) {
-            words = "passed " + RunWording.passedChecks(result.checks());
+            words = "passed " + RunWording.passedChecks(result.countedChecks());
         }
         String expected = result.outcome().expect().equals("pass")
                 ? ""
@@ -77,18 +78,11 @@ public record IndexRow(String tone, String kind, String title, String headline, 
         String headline = "Seed " + result.source().seed().brief() + ": " + (words.isEmpty() ? "no verdict" : words)
                 + expected + ".";
         return new IndexRow(
-                verdict(result).word(),
+                Verdicts.of(result).word(),
                 Format.count(runs.size(), "run"),
                 name,
                 headline,
                 worst.folder().resolve(RunFolder.REPORT),
                 runs);
-    }
-
-    /** Returns the verdict, for which an expected failure is a pass. */
-    static Verdict verdict(RunResult result) {
-        return result.outcome().expected()
-                ? Verdict.PASS
-                : result.outcome().verdict() == Verdict.INCONCLUSIVE ? Verdict.INCONCLUSIVE : Verdict.FAIL;
     }
 }

@@ -18,7 +18,7 @@ final class ChecksSection {
     private ChecksSection() {}
 
     static void write(PageFrame frame, SavedRun run) {
-        List<CheckVerdict> checks = run.result().checks();
+        List<CheckVerdict> checks = run.result().countedChecks();
         List<CheckVerdict> broken =
                 checks.stream().filter(check -> check.verdict() != Verdict.PASS).toList();
         if (!broken.isEmpty()) {
@@ -28,29 +28,26 @@ final class ChecksSection {
             table(page, broken, "Result", "Where");
             broken.forEach(check -> drawOperations(page, run, check));
         }
-        List<CheckVerdict> untested = run.result().notExercised();
-        int passed = checks.size() - broken.size() - untested.size();
+        List<CheckVerdict> passed =
+                checks.stream().filter(CheckVerdict::isPassed).toList();
+        int untested = checks.size() - broken.size() - passed.size();
         Markup page = frame.folded(
                 "checks",
-                Format.count(passed, "check") + " passed"
-                        + (untested.isEmpty() ? "" : ", " + untested.size() + " not exercised"));
-        if (checks.isEmpty()) {
+                Format.count(passed.size(), "check") + " passed"
+                        + (untested == 0 ? "" : ", " + untested + " not exercised"));
+        if (run.result().checks().isEmpty()) {
             frame.note("No checks ran.");
-        } else if (passed > 0) {
-            table(page, checks.stream().filter(CheckVerdict::isPassed).toList(), "Examined", "");
+        } else if (!passed.isEmpty()) {
+            table(page, passed, "Examined", "");
         }
-        if (!untested.isEmpty()) {
-            notExercised(page, untested);
-        }
-    }
-
-    private static void notExercised(Markup page, List<CheckVerdict> checks) {
-        page.element("h3", Format.count(checks.size(), "check") + " not exercised");
-        new HtmlTable<>(checks)
-                .markup("Verdict", (cell, check) -> cell.element("span", "not exercised", "class", "badge"))
+        new HtmlTable<>(run.result().notExercised())
+                .markup(
+                        "Verdict",
+                        (cell, check) -> cell.element(
+                                "span", checks.contains(check) ? "not exercised" : "switched off", "class", "badge"))
                 .name("Check", CheckVerdict::name)
                 .text("Reason", check -> String.valueOf(check.notExercised()))
-                .write(page);
+                .writeIfAny(page);
     }
 
     /** Draws the operations that a failed check names, and the order that explains them as far as possible. */

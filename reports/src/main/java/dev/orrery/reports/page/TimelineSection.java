@@ -6,7 +6,6 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.CheckVerdict;
-import dev.orrery.scenarios.result.OverlapNotice;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.Comparator;
@@ -26,8 +25,8 @@ final class TimelineSection {
         RunResult result = run.result();
         Markup page = frame.section("timeline", "Timeline");
         frame.note(result.source().description().strip());
-        result.atOnce().stream()
-                .map(OverlapNotice::new)
+        result.details()
+                .overlaps()
                 .forEach(each -> frame.note("With " + each.label() + ", " + each.description() + "."));
         if (result.system().nodes().isEmpty()) {
             Section.note(page, "The system has no nodes.");

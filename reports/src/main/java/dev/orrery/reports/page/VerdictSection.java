@@ -12,14 +12,12 @@ import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The top of a run's report: the verdict, the worst fault, the next commands and the key numbers. */
 final class VerdictSection {
-    /** A command whose options {@code shrink} and {@code explain} accept too: scenario, seed, values and scheduler. */
-    private static final Pattern RUN_OF_A_SEED = Pattern.compile("orrery run( \\S+ --seed 0x\\p{XDigit}+"
-            + "( --(set|scheduler|depth|events|window)[= ]('[^']*'|[^\\s']+))*)");
+    /** The options of a run that {@code shrink}, {@code explain} and {@code sweep} accept too. */
+    private static final List<String> SHARED_OPTIONS =
+            List.of("--set", "--scheduler", "--depth", "--events", "--window");
 
     private static final int MAX_WARNINGS = 3;
 
@@ -49,7 +47,13 @@ final class VerdictSection {
         if (hasViewer && verdict == Verdict.FAIL) {
             page.markup().element("a", "Step through the run", "href", "#viewer", "class", "go");
         }
-        commands(page, result, reproduce(run));
+        nextCommands(
+                page,
+                result,
+                run.insight().arguments().stream()
+                        .map(word -> result.source().overrides().contains(word) ? Overrides.shown(word) : word)
+                        .toList());
+        page.command("Reproduce", reproduce(run));
         tiles(page, result);
     }
 
@@ -66,21 +70,21 @@ final class VerdictSection {
         return command;
     }
 
-    private static void commands(PageFrame page, RunResult result, String reproduce) {
-        Matcher seeded = RUN_OF_A_SEED.matcher(reproduce);
-        boolean failed = result.outcome().verdict() == Verdict.FAIL;
-        if (seeded.matches()) {
-            if (failed) {
-                page.command("Shrink", "orrery shrink" + seeded.group(1));
-            }
-            if (failed || !result.outages().isEmpty()) {
-                page.command("Explain", "orrery explain" + seeded.group(1));
-            } else {
-                page.command(
-                        "More seeds", "orrery sweep" + seeded.group(1).replaceFirst(" --seed \\w+", " --seeds 100"));
-            }
+    private static void nextCommands(PageFrame page, RunResult result, List<String> arguments) {
+        if (arguments.isEmpty()
+                || arguments.stream().anyMatch(word -> word.startsWith("--") && !SHARED_OPTIONS.contains(word))) {
+            return;
         }
-        page.command("Reproduce", reproduce);
+        String seed = result.source().seed().brief();
+        boolean failed = result.outcome().verdict() == Verdict.FAIL;
+        if (failed) {
+            page.command("Shrink", Reproduction.command("shrink", arguments, "--seed", seed));
+        }
+        if (failed || !result.outages().isEmpty()) {
+            page.command("Explain", Reproduction.command("explain", arguments, "--seed", seed));
+        } else {
+            page.command("More seeds", Reproduction.command("sweep", arguments, "--seeds", "100"));
+        }
     }
 
     /** Writes the value and the limit of each threshold that was not met, or that has a caveat. */

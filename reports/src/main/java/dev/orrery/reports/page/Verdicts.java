@@ -34,6 +34,13 @@ public final class Verdicts {
         if (!result.outcome().expect().equals("pass")) {
             return result.outcome().expect() + " failed, as the scenario expects.";
         }
-        return "Passed " + RunWording.passedChecks(result.checks()) + RunWording.longestOutage(result) + ".";
+        return "Passed " + RunWording.passedChecks(result.countedChecks()) + RunWording.longestOutage(result) + ".";
+    }
+
+    /** Returns a run's verdict, for which an expected failure is a pass. */
+    public static Verdict of(RunResult result) {
+        return result.outcome().expected()
+                ? Verdict.PASS
+                : result.outcome().verdict() == Verdict.INCONCLUSIVE ? Verdict.INCONCLUSIVE : Verdict.FAIL;
     }
 }

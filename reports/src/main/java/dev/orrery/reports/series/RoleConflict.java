@@ -2,7 +2,6 @@ package dev.orrery.reports.series;
 
 import dev.orrery.scenarios.result.Lane;
 import dev.orrery.scenarios.result.Lane.Segment;
-import dev.orrery.scenarios.result.OverlapNotice;
 import dev.orrery.scenarios.result.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +28,8 @@ public record RoleConflict(long from, long until, int one, int other, String rol
     public static List<RoleConflict> of(List<Lane> lanes, RunResult result) {
         return Stream.of(HOLDER, "leader", "primary")
                 .filter(role -> role.equals(HOLDER)
-                        || result.atOnce().stream().anyMatch(notice -> new OverlapNotice(notice).isAbout(role)))
+                        || result.details().overlaps().stream()
+                                .anyMatch(overlap -> overlap.role().equals(role)))
                 .flatMap(role -> of(lanes, role).stream())
                 .toList();
     }

@@ -1,17 +1,15 @@
 package dev.orrery.reports.wording;
 
 import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneOutages;
-import dev.orrery.scenarios.run.ExitReasons;
-import dev.orrery.sim.check.NoGuarantee;
+import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.request.RequestCounts;
-import dev.orrery.sim.workload.Load.Closed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,25 +25,13 @@ public final class RunCaveats {
     private RunCaveats() {}
 
     /** Returns warnings about what the run did not test. */
-    public static List<String> warnings(Scenario scenario, RunResult result) {
+    public static List<String> warnings(Scenario scenario, FinishedRun run) {
+        RunResult result = run.result();
         List<String> warnings = new ArrayList<>();
         result.plan().caveats().forEach(warning -> warnings.add(warning.text()));
-        boolean countsRequests = scenario.thresholds().stream()
-                .map(threshold -> threshold.measure())
-                .anyMatch(measure -> measure.isShare() || (measure.isLatency() && !measure.isLongest()));
-        if (countsRequests
-                && result.outcome().verdict() == Verdict.PASS
-                && (!result.outages().isEmpty()
-                        || result.impact().worstFirst().stream().anyMatch(period -> period.missed() > 0))
-                && scenario.workload().load() instanceof Closed) {
-            warnings.add(
-                    "with 'think', clients send nothing while they wait, so percentages and percentiles understate an outage:"
-                            + " use 'rate', or a threshold on 'unavailable'");
-        }
-        if (result.outcome().verdict() == Verdict.PASS && scenario.system().isNative()) {
-            result.notices().stream()
-                    .filter(ExitReasons::reportsCrash)
-                    .forEach(notice -> warnings.add("a program crashed after a fault: " + notice));
+
+        if (result.outcome().verdict() == Verdict.PASS && scenario.system().isNative() && !result.hasServices()) {
+            run.crashes().ifPresent(exits -> warnings.add("a program crashed after a fault: " + exits));
         }
         ofStaleReads(result).ifPresent(warnings::add);
         ofFinalOutage(result, scenario.workload().timeout()).ifPresent(warnings::add);
@@ -55,7 +41,7 @@ public final class RunCaveats {
     /** Returns a warning if a run passed with quorums that allow stale reads. */
     public static Optional<String> ofStaleReads(RunResult result) {
         return result.outcome().verdict() == Verdict.PASS
-                        && result.checks().stream().anyMatch(RunCaveats::onlyMeasures)
+                        && !result.details().notGuaranteed().isEmpty()
                 ? Optional.of(
                         "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'")
                 : Optional.empty();
@@ -92,8 +78,9 @@ public final class RunCaveats {
     }
 
     private static Optional<String> ofUnknownOutcomes(String name, RequestCounts counts) {
-        boolean toleratesUnknown = name.equals(Measure.FAILED.word())
-                || Measure.named(name).filter(Measure::isLatency).isPresent();
+        boolean toleratesUnknown = Metric.measureOf(name)
+                .filter(measure -> measure == Measure.FAILED || measure.isLatency())
+                .isPresent();
         return toleratesUnknown && 100 * counts.unknown() > counts.decided()
                 ? Optional.of("unknown outcomes can meet this limit; use 'answered' to limit them")
                 : Optional.empty();
@@ -104,10 +91,5 @@ public final class RunCaveats {
         RequestCounts counts = result.requests().counts();
         return counts.ok() < counts.decided()
                 || !ZoneOutages.andOverall(result).stream().allMatch(Outage::isTotal);
-    }
-
-    /** Returns whether a check counted violations instead of failing, because the system's options allow them. */
-    public static boolean onlyMeasures(CheckVerdict check) {
-        return NoGuarantee.isStatedIn(check.message());
     }
 }

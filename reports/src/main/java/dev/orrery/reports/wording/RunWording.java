@@ -66,7 +66,7 @@ public final class RunWording {
     /** Returns a threshold's value and its limit. */
     public static String measured(RunResult result, RunResult.Threshold threshold) {
         boolean isLowerBound = threshold.verdict() == Verdict.FAIL
-                && Measure.named(threshold.name()).filter(Measure::isLatency).isPresent()
+                && Metric.measureOf(threshold.name()).filter(Measure::isLatency).isPresent()
                 && result.impact()
                         .latency(Metric.operationIn(threshold.name()), Durations.parse(threshold.value()))
                         .atLeast();

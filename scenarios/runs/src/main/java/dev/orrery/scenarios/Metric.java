@@ -49,6 +49,11 @@ public record Metric(String name, Measure measure, String f, Part part) {
         return name + part;
     }
 
+    /** Returns the catalogue's entry for a {@link #label}; empty for an event. */
+    public static Optional<Measure> measureOf(String label) {
+        return Measure.named(label.split(" ", 2)[0]);
+    }
+
     BigDecimal quantile() {
         return measure == Measure.MAX
                 ? BigDecimal.ONE

@@ -98,7 +98,8 @@ public record AssessmentText(Assessment assessment) {
     }
 
     private static String outageChange(Finding without, Finding with, boolean isGain) {
-        if (meanOutage(without).equals(UNTIL_THE_END) && meanOutage(with).equals(UNTIL_THE_END)) {
+        if (without.stuck() == without.samples().size()
+                && with.stuck() == with.samples().size()) {
             double change = with.mean(Sample::outage) - without.mean(Sample::outage);
             return "outage " + duration(Math.abs(change)) + (change < 0 ? " shorter" : " longer") + ", and still "
                     + UNTIL_THE_END;

@@ -80,7 +80,7 @@ record SingleRun(
         } finally {
             display.end();
         }
-        SavedRun saved = SavedRun.save(folder, subject, run, reproduction.anywhere());
+        SavedRun saved = SavedRun.save(folder, subject, run, reproduction.anywhere(), reproduction.arguments());
         Report.writePage(folder, saved);
         if (charts) {
             Report.writeCharts(folder, saved);

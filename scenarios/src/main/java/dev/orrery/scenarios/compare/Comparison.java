@@ -68,7 +68,7 @@ public record Comparison(
 
     /** The certainty of a difference. */
     public enum Certainty {
-        /** The end of a run cut the metric short, so the true difference is unknown. */
+        /** The end of a run or a shorter timeout cut the metric short, so the true difference is unknown. */
         CUT_SHORT,
         /** All figures are equal. */
         EQUAL,
@@ -467,16 +467,22 @@ public record Comparison(
             notes.add("all seeds gave the same run, because nothing in it is random; the difference may be larger or"
                     + " smaller in other runs");
         }
-        String cutShort = differences.stream()
-                .filter(Difference::isCutShort)
+        cutShort(false)
+                .ifPresent(names -> notes.add("the end of a run cut " + names
+                        + " short, so values with >= are lower bounds: use a longer duration"));
+        cutShort(true)
+                .ifPresent(
+                        names -> notes.add(
+                                "a shorter timeout cut latencies short, so values with >= are lower bounds: compare 'answered'"));
+        return notes;
+    }
+
+    private Optional<String> cutShort(boolean isLatency) {
+        return differences.stream()
+                .filter(each -> each.isCutShort() && each.measure().measure().isLatency() == isLatency)
                 .map(each -> each.measure().name())
                 .distinct()
-                .collect(Collectors.joining(", "));
-        if (!cutShort.isEmpty()) {
-            notes.add("the end of a run cut " + cutShort
-                    + " short, so values with >= are lower bounds: use a longer duration");
-        }
-        return notes;
+                .reduce((one, other) -> one + ", " + other);
     }
 
     private String fewSeeds() {

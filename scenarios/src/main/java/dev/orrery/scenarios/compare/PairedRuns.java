@@ -59,7 +59,8 @@ public final class PairedRuns {
                 if (run.result().outcome().interrupted()) {
                     return;
                 }
-                found.add(RunFigures.of(run, notes));
+                found.add(RunFigures.of(
+                        run, notes, state.variants().stream().anyMatch(other -> timeout(other) > timeout(variant))));
                 ledgers.add(run.broken() == null ? run.requests().ledger() : null);
             } catch (OutOfMemoryError full) {
                 throw new FullHeapException(seed, full);
@@ -69,5 +70,9 @@ public final class PairedRuns {
             }
         }
         state.add(place, found, ledgers);
+    }
+
+    private static long timeout(Variant variant) {
+        return variant.subject().scenario().workload().timeout();
     }
 }

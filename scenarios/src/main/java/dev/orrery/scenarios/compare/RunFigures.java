@@ -17,11 +17,12 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.NoteCounter;
 import dev.orrery.scenarios.run.RunMetrics;
 import dev.orrery.sim.exhibit.BackendLoad;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -30,7 +31,7 @@ import java.util.TreeMap;
  * @param isComplete whether the run reached its end; if not, only its checks count
  * @param verdict the verdict; a failure that the scenario expects counts as passed
  * @param values the figures
- * @param cutShort the names of the metrics that are only lower bounds, because the run ended first
+ * @param cutShort the names of the metrics that are only lower bounds, because the run ended or its clients gave up
  * @param warnings the warnings about the scenario's faults and settings
  */
 record RunFigures(
@@ -50,12 +51,7 @@ record RunFigures(
                     "values",
                     RunFigures::values,
                     Codec.list(Codec.list(Codec.CELL)).as(RunFigures::rows, RunFigures::values)),
-            Objects.requireNonNullElse(
-                    keys.optional(
-                            "cutShort",
-                            run -> run.cutShort().isEmpty() ? null : run.cutShort(),
-                            Codec.list(Codec.TEXT)),
-                    List.of()),
+            keys.optionalList("cutShort", RunFigures::cutShort, Codec.TEXT),
             keys.key("warnings", RunFigures::warnings, Codec.list(ResultJson.FAULT_WARNING), List.of())));
 
     private static final ComparedMeasure FAILED_RUNS = failure(Kind.FAILED_RUNS, Measure.FAILED_RUNS.word());
@@ -63,16 +59,22 @@ record RunFigures(
     /** The hit rate of a load balancer's caches, a percentage of which more is better. */
     private static final ComparedMeasure HIT_RATE = new ComparedMeasure(Kind.WHOLE_RUN, Measure.ANSWERED, "hit rate");
 
-    /** Measures a run, given the counter that observed it. */
-    static RunFigures of(FinishedRun run, NoteCounter notes) {
+    /**
+     * Measures a run, given the counter that observed it.
+     *
+     * @param givesUpSooner whether another variant has a longer timeout, beside which this run's timeouts must not look fast
+     */
+    static RunFigures of(FinishedRun run, NoteCounter notes, boolean givesUpSooner) {
         RunResult result = run.result();
         RunMetrics metrics = run.metrics(notes);
         Map<ComparedMeasure, Double> values = new TreeMap<>();
         List<String> cutShort = new ArrayList<>();
         compared(run, metrics, notes).forEach((metric, kind) -> {
             ComparedMeasure row = new ComparedMeasure(kind, metric.measure(), metric.label());
-            metrics.value(metric).ifPresent(value -> values.put(row, value.doubleValue()));
-            if (metrics.isCutShort(metric)) {
+            Optional<BigDecimal> value = metrics.value(metric);
+            value.ifPresent(known -> values.put(row, known.doubleValue()));
+            if (metrics.isCutShort(metric)
+                    || (givesUpSooner && value.isPresent() && metrics.isCappedByTimeout(metric, value.get()))) {
                 cutShort.add(row.name());
             }
         });

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.compare;
 
 import dev.orrery.reports.page.PageFrame;
+import dev.orrery.reports.page.Verdicts;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Plot;
@@ -19,6 +20,7 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -57,9 +59,15 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
                 Format.count(counts.failedOrLate()),
                 Format.count(counts.unknown()),
                 Durations.brief(result.unavailable()),
-                latency == null ? "-" : Durations.brief(latency.p50()),
-                latency == null ? "-" : Durations.brief(latency.p99()),
-                latency == null ? "-" : Durations.brief(latency.p999()),
+                latency == null
+                        ? "-"
+                        : run.impact().latency(latency.f(), latency.p50()).text(),
+                latency == null
+                        ? "-"
+                        : run.impact().latency(latency.f(), latency.p99()).text(),
+                latency == null
+                        ? "-"
+                        : run.impact().latency(latency.f(), latency.p999()).text(),
                 messages == null ? "-" : String.format(Locale.ROOT, "%.2f", messages));
     }
 
@@ -81,11 +89,16 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
         String systems =
                 results.stream().map(each -> each.run().system().name()).collect(Collectors.joining(" and "));
         PageFrame page = new PageFrame("Comparison", scenario.name() + " on " + systems);
-        long passed = results.stream()
-                .filter(result -> result.run().outcome().verdict() == Verdict.PASS)
-                .count();
-        page.headline(
-                passed + " of " + Format.count(results.size(), "system") + " passed with seed " + seed.brief() + ".");
+        List<Verdict> verdicts =
+                results.stream().map(result -> Verdicts.of(result.run())).toList();
+        int passed = Collections.frequency(verdicts, Verdict.PASS);
+        Verdict verdict = passed == verdicts.size()
+                ? Verdict.PASS
+                : verdicts.contains(Verdict.FAIL) ? Verdict.FAIL : Verdict.INCONCLUSIVE;
+        page.verdict(verdict, verdict.word());
+        page.headline(passed + " of " + Format.count(results.size(), "system")
+                + (scenario.expectedFailure().isPresent() ? " failed as expected" : " passed") + " with seed "
+                + seed.brief() + ".");
         page.note(scenario.description());
         page.command("Reproduce", reproduce);
         page.lead(new Table("systems", "Comparison", HEADING, rows()));

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.TracedRun;
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
@@ -66,9 +67,9 @@ public record FailureFolders(ScenarioArgument argument, Path base, Progress prog
                 throw new NotDeterministicException("seed " + seed.brief() + " failed in the sweep with " + signature
                         + ", but not when it was replayed");
             }
-            String reproduce =
-                    argument.reproduction(folder.path(), seed, List.of()).anywhere();
-            Report.writePage(folder, SavedRun.save(folder, argument.subject(), run, reproduce));
+            Reproduction command = argument.reproduction(folder.path(), seed, List.of());
+            Report.writePage(
+                    folder, SavedRun.save(folder, argument.subject(), run, command.anywhere(), command.arguments()));
             folder.finish();
             folder.link();
             return Optional.of(folder.path());

@@ -8,7 +8,7 @@ import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.check.NoGuarantee;
+import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -208,8 +208,7 @@ public final class Summary {
     public Map<String, String> notExercised() {
         Map<String, String> untested = new TreeMap<>(tally().exercise);
         untested.values().removeIf(Tally.EXERCISED::equals);
-        // The measurements after the colon describe a single run.
-        untested.replaceAll((check, reason) -> NoGuarantee.withoutCounts(reason));
+
         return untested;
     }
 
@@ -240,7 +239,19 @@ public final class Summary {
      * @param worstSeed the smallest seed with the worst value
      */
     public record Threshold(
-            String name, String limit, long seeds, long missed, String median, String worst, long worstSeed) {}
+            String name, String limit, long seeds, long missed, String median, String worst, long worstSeed) {
+        /** Returns whether all runs with a value met the limit. */
+        public Verdict verdict() {
+            return missed == 0 ? Verdict.PASS : Verdict.FAIL;
+        }
+
+        /** Returns the words that follow the name. */
+        public String words() {
+            return (missed == 0 ? "met by " : "missed by " + Counted.grouped(missed) + " of ")
+                    + Counted.of(seeds, "seed") + "; median " + median + ", worst " + worst + " with seed "
+                    + new Seed(worstSeed).brief() + "; limit " + limit;
+        }
+    }
 
     /** Returns the thresholds, in the order of the scenario. */
     public List<Threshold> thresholds() {

@@ -83,10 +83,15 @@ final class SweepPage {
                         ? success
                         : "In " + Format.count(summary.seeds(), "seed") + ", " + String.join("; ", summary.reasons()))
                 + (ending.isEmpty() ? "" : "; " + ending) + ".");
+        List<Summary.Threshold> missed =
+                summary.thresholds().stream().filter(row -> row.missed() > 0).toList();
         summary.failures().stream()
+                .filter(group -> missed.stream()
+                        .noneMatch(row -> row.name().equals(group.signature().check())))
                 .limit(1)
                 .forEach(group ->
                         page.paragraph(group.signature().check() + ": " + TextLayout.headline(group.message())));
+        missed.forEach(row -> page.check(Verdict.FAIL, row.name() + ": " + row.words()));
         impact.worstFirst().stream()
                 .filter(row ->
                         !List.of(SweepImpact.NO_FAULT, SweepImpact.OVERLAP).contains(row.getKey()))
@@ -161,11 +166,7 @@ final class SweepPage {
         }
         page.section("goals", "Goals and thresholds");
         for (Summary.Threshold row : summary.thresholds()) {
-            page.check(
-                    row.missed() == 0 ? Verdict.PASS : Verdict.FAIL,
-                    row.name() + " " + row.limit() + ": missed by " + row.missed() + " of "
-                            + Format.count(row.seeds(), "seed") + ", median " + row.median() + ", worst " + row.worst()
-                            + " with seed " + new Seed(row.worstSeed()).brief());
+            page.check(row.verdict(), row.name() + ": " + row.words());
             if (row.missed() == 0) {
                 RunCaveats.ofSweptThreshold(row.name(), summary.requests()).ifPresent(page::note);
             }
@@ -226,8 +227,6 @@ final class SweepPage {
     }
 
     private String command(String name, String option, String value) {
-        List<String> words = new ArrayList<>(List.of(name, arguments.get(0), option, value));
-        words.addAll(arguments.subList(1, arguments.size()));
-        return Reproduction.anywhere(words);
+        return Reproduction.command(name, arguments, option, value);
     }
 }

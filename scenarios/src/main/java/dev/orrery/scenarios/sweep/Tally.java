@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -129,7 +128,13 @@ public final class Tally {
         }
         for (CheckVerdict check : result.checks()) {
             if (check.verdict() != Verdict.INCONCLUSIVE) {
-                addExercise(check.name(), Objects.requireNonNullElse(check.notExercised(), EXERCISED));
+                // A check that only counts violations has one run's counts in its own reason.
+                String reason = check.notExercised();
+                addExercise(
+                        check.name(),
+                        reason == null
+                                ? EXERCISED
+                                : result.details().notGuaranteed().getOrDefault(check.name(), reason));
             }
         }
         for (RunResult.Goal goal : result.goals()) {
@@ -221,8 +226,7 @@ public final class Tally {
 
     /** Prepares the reports, which a merge writes without the scenario: keeps the command of a run, and hides private values in messages. */
     public void prepareReports(Reproduction run, Redaction redaction) {
-        arguments =
-                Stream.concat(Stream.of(run.scenario()), run.options().stream()).toList();
+        arguments = run.arguments();
         failures.redact(redaction);
         doubts.redact(redaction);
     }

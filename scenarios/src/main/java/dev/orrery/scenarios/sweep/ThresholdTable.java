@@ -64,7 +64,9 @@ final class ThresholdTable {
 
         /** Returns the worst value, rounded, as text; empty if there is none. */
         String worstText() {
-            return worst == null ? "" : brief(unit.parse(worst));
+            return worst == null
+                    ? ""
+                    : unit == Unit.NANOSECONDS ? Durations.brief(worst, limit) : brief(unit.parse(worst));
         }
 
         private String brief(BigDecimal value) {

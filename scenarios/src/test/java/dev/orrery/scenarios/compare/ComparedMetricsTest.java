@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Measure;
@@ -102,5 +103,16 @@ final class ComparedMetricsTest {
                 .filter(row -> row.measure().name().equals(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    @Test
+    void givingUpSoonerIsNotFaster() {
+        String keys = RAFT.replace("clients: 3", "timeout: %s") + ", faults: [{pause: all, at: 3s, for: 800ms}]";
+        List<Comparison.Difference> rows =
+                compare(keys.formatted("600ms"), keys.formatted("200ms"), "2").differences();
+        assertEquals(
+                Comparison.Certainty.CUT_SHORT, named(rows, "op-latency.p99").certainty(), "seeds 0 and 1");
+        assertFalse(named(rows, "op-latency.p50").isVariantCutShort(), "seeds 0 and 1");
+        assertFalse(named(rows, "op-latency.p99").isBaselineCutShort(), "seeds 0 and 1");
     }
 }

@@ -125,4 +125,10 @@ public interface Invariant {
     default @Nullable String notExercised() {
         return null;
     }
+
+    /** Returns why this invariant only counts violations, if the system's options allow them; otherwise null. Called at the end of a run. */
+    @API(status = API.Status.INTERNAL)
+    default @Nullable String notGuaranteed() {
+        return null;
+    }
 }

@@ -5,7 +5,6 @@ import dev.orrery.algorithms.dynamo.client.ClientOperation;
 import dev.orrery.algorithms.dynamo.version.Siblings;
 import dev.orrery.algorithms.dynamo.version.Siblings.Version;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.check.NoGuarantee;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
 import java.util.Locale;
@@ -75,11 +74,20 @@ final class NoLostWrites extends ClientInvariant {
         if (quorumsOverlap()) {
             return found;
         }
+        return notGuaranteed() + ": "
+                + (Staleness.expected(options()) == 0
+                        ? String.format(Locale.ROOT, "%.2f %% of %s missed one", 100.0 * stale / reads, found)
+                        : staleness.words(options()));
+    }
+
+    @Override
+    public @Nullable String notGuaranteed() {
+        if (reads == 0 || quorumsOverlap()) {
+            return null;
+        }
         return Staleness.expected(options()) == 0
-                ? NoGuarantee.evidence(
-                        " by sloppy quorums",
-                        String.format(Locale.ROOT, "%.2f %% of %s missed one", 100.0 * stale / reads, found))
-                : NoGuarantee.evidence(", since R + W <= N", staleness.words(options()));
+                ? "not guaranteed by sloppy quorums"
+                : "not guaranteed, since R + W <= N";
     }
 
     @Override

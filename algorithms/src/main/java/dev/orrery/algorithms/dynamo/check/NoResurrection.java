@@ -2,7 +2,6 @@ package dev.orrery.algorithms.dynamo.check;
 
 import dev.orrery.algorithms.dynamo.client.ClientOperation;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.check.NoGuarantee;
 import dev.orrery.sim.node.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +40,12 @@ final class NoResurrection extends ClientInvariant {
         String found = Counted.of(values, "value") + " read";
         return quorumsOverlap()
                 ? found
-                : NoGuarantee.evidence(
-                        " by these quorums", found + ", " + reappeared + " of them after their replacement");
+                : notGuaranteed() + ": " + found + ", " + reappeared + " of them after their replacement";
+    }
+
+    @Override
+    public @Nullable String notGuaranteed() {
+        return quorumsOverlap() ? null : "not guaranteed by these quorums";
     }
 
     @Override

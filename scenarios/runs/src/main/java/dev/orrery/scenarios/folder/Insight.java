@@ -25,9 +25,14 @@ import tools.jackson.core.JacksonException;
  * @param shrunk the sizes of the run before and after shrinking; null if it was not shrunk
  * @param likelihood the probability of the failure over time; null if the run was not explained
  * @param log the merged log of faults and native programs; empty if the run has none
+ * @param arguments the scenario and the options for the commands that analyse the run; empty if they are unknown
  */
 @API(status = INTERNAL)
-public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability likelihood, List<NodeLog.Line> log) {
+public record Insight(
+        @Nullable Shrunk shrunk,
+        @Nullable FailureProbability likelihood,
+        List<NodeLog.Line> log,
+        List<String> arguments) {
 
     /** Labels of the measures of a run's size, by their names in the file. */
     private static final Map<String, String> SIZES = Map.ofEntries(
@@ -67,23 +72,25 @@ public record Insight(@Nullable Shrunk shrunk, @Nullable FailureProbability like
     /** A measure of size, before and after shrinking. */
     public record Size(String what, long before, long after) {}
 
-    private static final Codec<Insight> EXPLANATION = Codec.object(keys ->
-            new Insight(null, keys.nullable("likelihood", Insight::likelihood, FailureProbability.CODEC), List.of()));
+    private static final Codec<Insight> EXPLANATION = Codec.object(keys -> new Insight(
+            null, keys.nullable("likelihood", Insight::likelihood, FailureProbability.CODEC), List.of(), List.of()));
 
     /** Reads the files that exist, and adds a notice for each that is damaged. */
-    static Insight read(Path folder, List<String> notices) throws IOException {
+    static Insight read(Path folder, List<String> arguments, List<String> notices) throws IOException {
         Shrunk shrunk = read(folder.resolve(RunFolder.SHRINKING), Shrunk.CODEC, notices);
         Insight explanation = read(folder.resolve(RunFolder.EXPLANATION), EXPLANATION, notices);
         Path log = folder.resolve(RunFolder.LOG);
         return new Insight(
                 shrunk,
                 explanation == null ? null : explanation.likelihood(),
-                Files.isRegularFile(log) ? NodeLog.parse(TextFile.read(log)) : List.of());
+                Files.isRegularFile(log) ? NodeLog.parse(TextFile.read(log)) : List.of(),
+                arguments);
     }
 
     /** Reads only the result of shrinking, which outlives a run. */
-    static Insight readShrunk(Path folder, List<NodeLog.Line> log, List<String> notices) throws IOException {
-        return new Insight(read(folder.resolve(RunFolder.SHRINKING), Shrunk.CODEC, notices), null, log);
+    static Insight readShrunk(Path folder, List<NodeLog.Line> log, List<String> arguments, List<String> notices)
+            throws IOException {
+        return new Insight(read(folder.resolve(RunFolder.SHRINKING), Shrunk.CODEC, notices), null, log, arguments);
     }
 
     private static <V> @Nullable V read(Path file, Codec<V> codec, List<String> notices) throws IOException {

@@ -51,6 +51,14 @@ public record SavedRun(
      */
     public static SavedRun save(RunFolder folder, Subject subject, FinishedRun run, String reproduce)
             throws FolderException {
+        return save(folder, subject, run, reproduce, List.of());
+    }
+
+    /** Writes the same files, and keeps the command's scenario and options for the other commands that the report suggests. */
+    @API(status = API.Status.INTERNAL)
+    public static SavedRun save(
+            RunFolder folder, Subject subject, FinishedRun run, String reproduce, List<String> arguments)
+            throws FolderException {
         // A run whose nodes a test has started has no plan that could run without the test.
         if (!subject.scenario().system().nodes().isEmpty()) {
             folder.write(RunFolder.PLAN, out -> out.write(ScenarioWriter.write(run.executedScenario())));
@@ -58,7 +66,7 @@ public record SavedRun(
         if (!run.log().isEmpty()) {
             folder.write(RunFolder.LOG, out -> out.write(NodeLog.text(run.log())));
         }
-        return save(folder, subject, run.result(), run.history(), run.log(), reproduce);
+        return save(folder, subject, new ResultDocument(run.result(), reproduce, arguments), run.history(), run.log());
     }
 
     /**
@@ -71,25 +79,20 @@ public record SavedRun(
      */
     public static SavedRun save(RunFolder folder, PathTrace way, RunResult result, String reproduce)
             throws FolderException {
-        return save(folder, way.subject(), result, new History(), List.of(), reproduce);
+        return save(folder, way.subject(), new ResultDocument(result, reproduce), new History(), List.of());
     }
 
     private static SavedRun save(
-            RunFolder folder,
-            Subject subject,
-            RunResult result,
-            History history,
-            List<NodeLog.Line> log,
-            String reproduce)
+            RunFolder folder, Subject subject, ResultDocument document, History history, List<NodeLog.Line> log)
             throws FolderException {
         folder.write(RunFolder.SCENARIO, out -> out.write(subject.text()));
         ProgramHash.save(folder, subject.scenario());
         folder.write(RunFolder.HISTORY, out -> EdnWriter.write(history, out));
-        folder.write(RunFolder.RESULT, out -> ResultJson.DOCUMENT.write(new ResultDocument(result, reproduce), out));
-        List<String> notices = new ArrayList<>(result.notices());
+        folder.write(RunFolder.RESULT, out -> ResultJson.DOCUMENT.write(document, out));
+        List<String> notices = new ArrayList<>(document.result().notices());
         try {
-            Insight kept = Insight.readShrunk(folder.shrunkDirectory(), log, notices);
-            return new SavedRun(result, reproduce, history, subject.text(), kept, notices);
+            Insight kept = Insight.readShrunk(folder.shrunkDirectory(), log, document.arguments(), notices);
+            return new SavedRun(document.result(), document.reproduce(), history, subject.text(), kept, notices);
         } catch (IOException failed) {
             throw FolderException.of("read", folder.path(), failed);
         }
@@ -110,7 +113,7 @@ public record SavedRun(
                 document.reproduce(),
                 history(folder, notices),
                 scenario(folder, notices),
-                Insight.read(folder, notices),
+                Insight.read(folder, document.arguments(), notices),
                 notices);
     }
 

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record StoredComparison(@Nullable Different difference, List<String> compared, List<String> skipped) {
     /** The lines of a result that depend on the machine, the command line or the scenario's spelling instead of the run. */
     private static final Pattern INCIDENTAL = Pattern.compile(
-            " {2}\"(orrery|scenario|description|overrides|scenarioSha256|wallNanos|versions|notices|reproduce)\":");
+            " {2}\"(orrery|scenario|description|overrides|scenarioSha256|wallNanos|versions|notices|reproduce|arguments|switchedOff)\":");
 
     private static final String NO_LINE = "(no more lines)";
 

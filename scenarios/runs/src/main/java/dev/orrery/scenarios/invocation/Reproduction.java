@@ -3,6 +3,7 @@ package dev.orrery.scenarios.invocation;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The command that reproduces a run, ready to paste into a shell.
@@ -38,9 +39,23 @@ public record Reproduction(String scenario, Seed seed, List<String> options) {
         return line("orrery", words);
     }
 
+    /** Returns the scenario, followed by the options. */
+    public List<String> arguments() {
+        return Stream.concat(Stream.of(scenario), options.stream()).toList();
+    }
+
+    /** Returns another command for some {@link #arguments}, with an option that chooses the seeds. */
+    public static String command(String name, List<String> arguments, String option, String seeds) {
+        return anywhere(words(name, arguments, option, seeds));
+    }
+
     private List<String> words() {
-        List<String> words = new ArrayList<>(List.of("run", scenario, "--seed", seed.brief()));
-        words.addAll(options);
+        return words("run", arguments(), "--seed", seed.brief());
+    }
+
+    private static List<String> words(String name, List<String> arguments, String option, String seeds) {
+        List<String> words = new ArrayList<>(List.of(name, arguments.get(0), option, seeds));
+        words.addAll(arguments.subList(1, arguments.size()));
         return words;
     }
 

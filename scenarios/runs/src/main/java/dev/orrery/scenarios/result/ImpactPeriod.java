@@ -11,13 +11,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param faults the IDs of the faults; empty for the time without a fault
  * @param kinds the distinct kinds of these faults
- * @param label a short description, such as {@code partition n1 (leader)}
+ * @param label a short description, such as {@code partition n1 (leader)}; empty in a sweep
  * @param until the end of the last fault; null if it did not end
  * @param effective false for a fault without effect, which has no requests
  * @param p99 null if no request has a latency
  * @param outage the longest outage; null if there was none
  * @param recoveredAfter the time from {@code from} until the last failed or slow request ended; 0 if there was none, and null if unknown
- * @param parts the requests of each zone or operation, if their success rates differ; empty in a sweep
+ * @param parts the requests of each zone or operation, if their success rates or outages differ; empty in a sweep
+ * @param zoneOutages the longest outage of each zone in {@code parts} that had any
  */
 public record ImpactPeriod(
         List<String> faults,
@@ -30,7 +31,8 @@ public record ImpactPeriod(
         @Nullable Time p99,
         @Nullable Time outage,
         @Nullable Time recoveredAfter,
-        Map<String, RequestCounts> parts) {
+        Map<String, RequestCounts> parts,
+        Map<String, Time> zoneOutages) {
     /** A measured duration, which is a lower bound if a timeout, another fault or the end of the run cut it short. */
     public record Time(long nanos, boolean atLeast) {
         /** Returns the rounded duration, such as {@code 507ms} or {@code >=1s}. */

@@ -61,8 +61,14 @@ public record ImpactTable(String operation, List<ImpactPeriod> periods, Map<Stri
                     text(period.outage()),
                     isUnknown ? "unknown" : text(period.recoveredAfter())));
             period.parts()
-                    .forEach((part, counts) ->
-                            rows.add(List.of("  " + part, RequestFigures.answered(counts), "", "", "")));
+                    .forEach((part, counts) -> rows.add(List.of(
+                            "  " + part,
+                            RequestFigures.answered(counts),
+                            "",
+                            period.zoneOutages().isEmpty()
+                                    ? ""
+                                    : text(period.zoneOutages().get(part)),
+                            "")));
         }
 
         return new Table(

@@ -3,15 +3,15 @@ package dev.orrery.scenarios.result;
 import java.util.AbstractList;
 import java.util.List;
 
-/** The outages of a {@link RunResult}, which also carry its impact table, because a released record cannot gain a component. */
+/** The outages of a {@link RunResult}, which also carry its details, because a released record cannot gain a component. */
 public final class OutagesWithDetails extends AbstractList<Outage> {
     private final List<Outage> outages;
-    final ImpactTable impact;
+    final RunDetails details;
 
     /** Copies the list. */
-    public OutagesWithDetails(List<Outage> outages, ImpactTable impact) {
+    public OutagesWithDetails(List<Outage> outages, RunDetails details) {
         this.outages = List.copyOf(outages);
-        this.impact = impact;
+        this.details = details;
     }
 
     @Override

@@ -25,6 +25,7 @@ import dev.orrery.scenarios.result.MetricFigures.HistogramFigure;
 import dev.orrery.scenarios.result.MetricFigures.Point;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.NodeReports.StateChange;
+import dev.orrery.scenarios.result.RunDetails.Overlap;
 import dev.orrery.scenarios.result.RunResult.Extent;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.scenarios.result.RunResult.MessageCounts;
@@ -97,12 +98,8 @@ public final class ResultJson {
     public static final Codec<CheckVerdict> CHECK = object(ResultJson::check);
 
     /** The document. Results of the first release lack the keys that have a value for missing ones. */
-    public static final Document<ResultDocument> DOCUMENT = new Document<>(
-            "orrery-result",
-            VERSION,
-            keys -> new ResultDocument(
-                    keys.part(ResultDocument::result, ResultJson::result),
-                    keys.key("reproduce", ResultDocument::reproduce, TEXT)));
+    public static final Document<ResultDocument> DOCUMENT =
+            new Document<>("orrery-result", VERSION, ResultJson::document);
 
     private ResultJson() {}
 
@@ -142,6 +139,8 @@ public final class ResultJson {
         List<CheckVerdict> checks = keys.key("checks", RunResult::checks, list(CHECK));
         OperationCounts operations = keys.key("operations", RunResult::operations, OPERATIONS);
         List<LatencyFigures> latency = keys.key("latency", RunResult::latency, list(LATENCY));
+        // This reads the notices ahead, and writes nothing.
+        RunDetails earlier = EarlierResults.details(checks, keys.optionalList("notices", result -> List.of(), TEXT));
         return new RunResult(
                 source,
                 scheduler,
@@ -153,7 +152,7 @@ public final class ResultJson {
                 latency,
                 new OutagesWithDetails(
                         keys.key("outages", RunResult::outages, list(OUTAGE), List.of()),
-                        keys.key("impact", RunResult::impact, object(ResultJson::impact), ImpactTable.NONE)),
+                        keys.part(RunResult::details, own -> details(own, earlier))),
                 keys.key("zones", RunResult::zones, list(object(ResultJson::zone)), List.of()),
                 keys.key("attempts", RunResult::attempts, object(ResultJson::attempts), AttemptFigures.NONE),
                 keys.key("goals", RunResult::goals, list(object(ResultJson::goal))),
@@ -172,6 +171,29 @@ public final class ResultJson {
                 keys.optionalList("latencyBreakdown", RunResult::breakdown, object(ResultJson::breakdown)),
                 LockJson.usage(keys),
                 requests(keys, RunResult::requests, RequestFigures.ofSent(operations, latency)));
+    }
+
+    private static ResultDocument document(Keys<ResultDocument> keys) {
+        RunResult result = keys.part(ResultDocument::result, ResultJson::result);
+        String reproduce = keys.key("reproduce", ResultDocument::reproduce, TEXT);
+        return new ResultDocument(
+                result,
+                reproduce,
+                keys.key("arguments", ResultDocument::arguments, TEXTS, EarlierResults.arguments(reproduce)));
+    }
+
+    private static RunDetails details(Keys<RunDetails> keys, RunDetails missing) {
+        Codec<Overlap> overlap = object(each -> new Overlap(
+                each.key("role", Overlap::role, TEXT), each.key("description", Overlap::description, TEXT)));
+        return new RunDetails(
+                keys.key("impact", RunDetails::impact, object(ResultJson::impact), missing.impact()),
+                keys.key("overlaps", RunDetails::overlaps, list(overlap), missing.overlaps()),
+                keys.key(
+                        "switchedOff",
+                        RunDetails::switchedOff,
+                        list(ReleasedNames.CHECKS.codec()),
+                        missing.switchedOff()),
+                keys.key("notGuaranteed", RunDetails::notGuaranteed, map(TEXT), missing.notGuaranteed()));
     }
 
     private static ImpactTable impact(Keys<ImpactTable> keys) {
@@ -195,7 +217,8 @@ public final class ResultJson {
                 keys.nullable("p99", ImpactPeriod::p99, time),
                 keys.nullable("outage", ImpactPeriod::outage, time),
                 keys.nullable("recoveredAfter", ImpactPeriod::recoveredAfter, time),
-                keys.key("parts", ImpactPeriod::parts, map(REQUEST_COUNTS)));
+                keys.key("parts", ImpactPeriod::parts, map(REQUEST_COUNTS)),
+                keys.key("zoneOutages", ImpactPeriod::zoneOutages, map(time), Map.of()));
     }
 
     private static LatencyBreakdown breakdown(Keys<LatencyBreakdown> keys) {

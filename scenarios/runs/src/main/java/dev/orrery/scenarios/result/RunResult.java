@@ -159,12 +159,26 @@ public record RunResult(
     /** Returns what each fault did to the clients. The table is empty in a sweep, and in a result of an earlier version. */
     @API(status = INTERNAL)
     public ImpactTable impact() {
-        return outages instanceof OutagesWithDetails carrier ? carrier.impact : ImpactTable.NONE;
+        return details().impact();
+    }
+
+    /** Returns the parts of the result that are not components. */
+    @API(status = INTERNAL)
+    public RunDetails details() {
+        return outages instanceof OutagesWithDetails carrier ? carrier.details : RunDetails.NONE;
+    }
+
+    /** Returns the checks that summaries count, which omits the checks of features that are switched off. */
+    @API(status = INTERNAL)
+    public List<CheckVerdict> countedChecks() {
+        return checks.stream()
+                .filter(check -> !details().switchedOff().contains(check.name()))
+                .toList();
     }
 
     /** Returns the notices about several nodes that had an exclusive role, such as leader, at the same time. */
     public List<String> atOnce() {
-        return notices.stream().filter(OverlapNotice::matches).toList();
+        return notices.stream().filter(notice -> notice.contains(AT_ONCE)).toList();
     }
 
     /**

@@ -8,19 +8,17 @@ import dev.orrery.sim.time.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Explains outages by processes that ended themselves. */
-public record ExitReasons(List<ProcessExit> exits) implements StallReason {
-    private static final String EXITED = " exited at ";
-    private static final String REPEATED = "; before that, it had exited ";
-
-    /** Returns whether a stored notice reports an exit with an error, or repeated exits. */
-    public static boolean reportsCrash(String notice) {
-        return notice.contains(REPEATED)
-                || Stream.of(notice.split(EXITED + "\\S+ ")).anyMatch(reason -> ProcessExit.statusIn(reason) > 0);
+record ExitReasons(List<ProcessExit> exits) implements StallReason {
+    /** Describes all exits, if any process exited with an error or more than once. */
+    Optional<String> crashes() {
+        boolean hasCrash = exits.stream().anyMatch(exit -> exit.status() > 0)
+                || exits.stream().map(ProcessExit::node).distinct().count() < exits.size();
+        return hasCrash ? Optional.ofNullable(between(0, Long.MAX_VALUE)) : Optional.empty();
     }
 
     /** Describes the last exit of each node in this period. */
@@ -39,7 +37,7 @@ public record ExitReasons(List<ProcessExit> exits) implements StallReason {
         long count = exits.stream()
                 .filter(other -> other.node().equals(exit.node()) && other.at() <= exit.at())
                 .count();
-        return exit.node() + EXITED + Durations.brief(exit.at()) + " " + exit.reason()
-                + (count == 1 ? "" : REPEATED + Counted.times(count - 1));
+        return exit.node() + " exited at " + Durations.brief(exit.at()) + " " + exit.reason()
+                + (count == 1 ? "" : "; before that, it had exited " + Counted.times(count - 1));
     }
 }

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.RoleRank;
+import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.NetworkFault;
@@ -19,8 +20,10 @@ import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.LockStep;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -39,6 +42,11 @@ final class FaultImpact {
 
     private static final int MAX_NAMES = 3;
 
+    /** The length from which a label lists no further kind of fault. */
+    private static final int MAX_LABEL = 40;
+
+    private static final String ZONE = "zone ";
+
     private final RunSetup setup;
     private final RequestMetrics metrics;
     private final String operation;
@@ -51,7 +59,7 @@ final class FaultImpact {
     private static final class Period {
         final List<ExecutedFault> faults = new ArrayList<>();
         final List<Request> requests = new ArrayList<>();
-        final List<Outage> outages = new ArrayList<>();
+        final Map<String, Time> zoneOutages = new TreeMap<>();
         long from;
         long until;
 
@@ -60,6 +68,9 @@ final class FaultImpact {
 
         @Nullable
         Time recovery;
+
+        @Nullable
+        Time longestOutage;
 
         Period add(ExecutedFault fault) {
             faults.add(fault);
@@ -70,7 +81,7 @@ final class FaultImpact {
         }
 
         void add(Outage outage) {
-            outages.add(outage);
+            longestOutage = longer(longestOutage, outage);
             if (recovery != null && outage.to() - from > recovery.nanos()) {
                 recovery = new Time(outage.to() - from, recovery.atLeast() || !outage.answered());
             }
@@ -115,12 +126,15 @@ final class FaultImpact {
             }
         }
         Period rest = assignRequests(periods);
-        for (Outage outage : metrics.noticeableOutages()) {
-            periods.stream()
-                    .filter(period -> period.overlaps(outage))
-                    .findFirst()
-                    .orElse(rest)
-                    .add(outage);
+        metrics.noticeableOutages()
+                .forEach(outage -> periodOf(outage, periods, rest).add(outage));
+        for (String zone :
+                setup.options.reports() ? setup.simulation().history().zones() : List.<String>of()) {
+            for (Outage outage : metrics.inZone(zone).noticeableOutages()) {
+                periodOf(outage, periods, rest)
+                        .zoneOutages
+                        .compute(ZONE + zone, (same, known) -> longer(known, outage));
+            }
         }
         List<ImpactPeriod> rows = new ArrayList<>(List.of(row(rest, true)));
         periods.forEach(period -> rows.add(row(period, true)));
@@ -130,6 +144,19 @@ final class FaultImpact {
                 .forEach(fault -> rows.add(row(new Period().add(fault), false)));
         rows.sort(Comparator.comparingLong(ImpactPeriod::from));
         return new ImpactTable(operation, rows, atLeastFrom());
+    }
+
+    private static Period periodOf(Outage outage, List<Period> periods, Period rest) {
+        return periods.stream()
+                .filter(period -> period.overlaps(outage))
+                .findFirst()
+                .orElse(rest);
+    }
+
+    private static Time longer(@Nullable Time known, Outage outage) {
+        return known != null && known.nanos() >= outage.length()
+                ? known
+                : new Time(outage.length(), !outage.answered());
     }
 
     /** Adds each request to the first period that it overlaps, and returns the period of the other requests. */
@@ -203,17 +230,8 @@ final class FaultImpact {
 
     private ImpactPeriod row(Period period, boolean effective) {
         RequestLedger ledger = metrics.ledger().with(period.requests);
-        RequestCounts counts = ledger.counts();
-        Map<String, RequestCounts> parts = new TreeMap<>();
-        if (setup.options.reports() && counts.ok() < counts.decided()) {
-            parts.putAll(ifDifferent(
-                    ledger, request -> "zone " + setup.simulation().history().zoneOf(request.client())));
-            // The steps of a sequence count as one request, so they have no separate success rates.
-            parts.putAll(
-                    parts.isEmpty() && operation.equals(LatencyFigures.ALL)
-                            ? ifDifferent(ledger, Request::name)
-                            : Map.of());
-        }
+        Map<String, RequestCounts> parts = setup.options.reports() ? parts(period, ledger) : Map.of();
+        period.zoneOutages.keySet().removeIf(zone -> !parts.containsKey(zone));
         List<String> kinds = period.faults.stream()
                 .map(fault -> fault.planned().fault().kind())
                 .distinct()
@@ -221,19 +239,17 @@ final class FaultImpact {
         return new ImpactPeriod(
                 period.faults.stream().map(ExecutedFault::id).toList(),
                 kinds,
-                label(period.faults, kinds),
+                setup.options.reports() ? label(period.faults, kinds) : "",
                 period.from,
                 period.faults.isEmpty() || period.until == Long.MAX_VALUE ? null : period.until,
                 effective,
-                counts,
+                ledger.counts(),
                 p99(RunMetrics.timed(
                         ledger, operation.equals(LatencyFigures.ALL) ? Threshold.ALL_OPERATIONS : operation)),
-                period.outages.stream()
-                        .max(Comparator.comparingLong(Outage::length))
-                        .map(outage -> new Time(outage.length(), !outage.answered()))
-                        .orElse(null),
+                period.longestOutage,
                 period.recovery,
-                parts);
+                parts,
+                period.zoneOutages);
     }
 
     private static @Nullable Time p99(List<Request> timed) {
@@ -258,36 +274,72 @@ final class FaultImpact {
         return shortest;
     }
 
-    private static Map<String, RequestCounts> ifDifferent(RequestLedger ledger, Function<Request, String> part) {
+    /** Returns the requests by zone if the zones fared differently, or else by operation if the operations did. */
+    private Map<String, RequestCounts> parts(Period period, RequestLedger ledger) {
+        if (period.zoneOutages.isEmpty() && period.requests.stream().noneMatch(Request::missed)) {
+            return Map.of();
+        }
+        long noticeable =
+                (period.longestOutage == null ? 0 : period.longestOutage.nanos()) + ZoneFigures.MIN_OUTAGE_NANOS;
+        Map<String, RequestCounts> zones =
+                counts(ledger, request -> ZONE + setup.simulation().history().zoneOf(request.client()));
+        if (differ(zones) || period.zoneOutages.values().stream().anyMatch(outage -> outage.nanos() >= noticeable)) {
+            return zones;
+        }
+        // The steps of a sequence count as one request, so they have no separate success rates.
+        Map<String, RequestCounts> operations = counts(ledger, Request::name);
+        return operation.equals(LatencyFigures.ALL) && differ(operations) ? operations : Map.of();
+    }
+
+    private static Map<String, RequestCounts> counts(RequestLedger ledger, Function<Request, String> part) {
         Map<String, RequestCounts> counts = new TreeMap<>();
         ledger.all().stream()
                 .collect(Collectors.groupingBy(part, TreeMap::new, Collectors.toList()))
                 .forEach((name, own) -> counts.put(name, ledger.with(own).counts()));
-        counts.values().removeIf(each -> each.decided() == 0);
+        counts.values().removeIf(each -> each.due() == 0);
+        return counts;
+    }
+
+    private static boolean differ(Map<String, RequestCounts> counts) {
         long[] percents = counts.values().stream()
                 .filter(each -> each.decided() >= MIN_REQUESTS)
                 .mapToLong(each -> 100 * each.ok() / each.decided())
                 .sorted()
                 .toArray();
-        return percents.length > 0 && percents[percents.length - 1] - percents[0] >= MIN_SPREAD ? counts : Map.of();
+        return percents.length > 0 && percents[percents.length - 1] - percents[0] >= MIN_SPREAD;
     }
 
+    /** Lists as many kinds of fault as fit, each with its targets. */
     private String label(List<ExecutedFault> faults, List<String> kinds) {
-        if (faults.size() != 1) {
-            return faults.isEmpty()
-                    ? "no fault"
-                    : faults.size() + " faults" + (kinds.size() > MAX_NAMES ? "" : ": " + String.join(", ", kinds));
+        StringBuilder label = new StringBuilder();
+        int omitted = faults.size();
+        for (String kind : kinds) {
+            List<ExecutedFault> same = faults.stream()
+                    .filter(fault -> fault.planned().fault().kind().equals(kind))
+                    .toList();
+            String words = ((same.size() == 1 ? "" : same.size() + "x ") + kind + " " + targets(same)).strip();
+            if (label.length() > 0 && label.length() + words.length() > MAX_LABEL) {
+                return label + " + " + omitted + " more";
+            }
+            label.append(label.length() == 0 ? "" : " + ").append(words);
+            omitted -= same.size();
         }
-        List<List<String>> groups = faults.get(0).planned().fault().action() instanceof NetworkFault.Partition cut
-                ? cut.groups()
-                : List.of();
-        // A node on both sides of a partition loses no link.
-        List<String> nodes = faults.get(0).nodes().stream()
-                .filter(node -> groups.size() != 2 || !groups.get(1).contains(node.name()))
-                .map(node -> node.name() + role(node.name(), faults.get(0).at()))
-                .toList();
-        return (kinds.get(0) + " " + (nodes.size() > MAX_NAMES ? nodes.size() + " nodes" : String.join(", ", nodes)))
-                .strip();
+        return faults.isEmpty() ? "no fault" : label.toString();
+    }
+
+    /** Lists the nodes that faults hit. Roles change between faults, so only a single fault shows them. */
+    private String targets(List<ExecutedFault> faults) {
+        Set<String> nodes = new LinkedHashSet<>();
+        for (ExecutedFault fault : faults) {
+            List<List<String>> groups =
+                    fault.planned().fault().action() instanceof NetworkFault.Partition cut ? cut.groups() : List.of();
+            // A node on both sides of a partition loses no link.
+            fault.nodes().stream()
+                    .filter(node -> groups.size() != 2 || !groups.get(1).contains(node.name()))
+                    .forEach(
+                            node -> nodes.add(node.name() + (faults.size() == 1 ? role(node.name(), fault.at()) : "")));
+        }
+        return nodes.size() > MAX_NAMES ? nodes.size() + " nodes" : String.join(", ", nodes);
     }
 
     /** Returns a suffix for a node that had an exclusive role, such as leader, when a fault hit it. */

@@ -266,4 +266,10 @@ public final class FinishedRun {
     List<ProcessExit> exits() {
         return simulation.exits();
     }
+
+    /** Describes the exits of programs, if any program exited with an error or more than once. */
+    @API(status = API.Status.INTERNAL)
+    public Optional<String> crashes() {
+        return new ExitReasons(exits()).crashes();
+    }
 }

@@ -42,9 +42,9 @@ record NoticeableOutages(RequestMetrics requests, RunSetup setup) {
 
     private String end(Outages.Outage outage, @Nullable Turn turn) {
         if (!outage.answered()) {
-            return outage.to() == requests.ledger().until()
+            return outage.to() == setup.simulation().now()
                     ? "with the run"
-                    : "with its last request, without a recovery";
+                    : "with its last request, so the recovery is unknown";
         }
         return turn == null
                 ? ""

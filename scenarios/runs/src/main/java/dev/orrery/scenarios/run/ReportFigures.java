@@ -9,7 +9,6 @@ import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.MetricFigures;
 import dev.orrery.scenarios.result.Outage;
-import dev.orrery.scenarios.result.OutagesWithDetails;
 import dev.orrery.scenarios.result.RunResult.MessageCounts;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.Simulation;
@@ -80,11 +79,11 @@ record ReportFigures(
         }
         RequestLedger successful = requests.successful();
         List<LatencyFigures> latency = LatencyFigures.of(successful);
-        List<Outage> outages = new NoticeableOutages(requests, setup).all();
+
         return new ReportFigures(
                 latency,
                 new LatencySplit(successful.due(), requests.ledger().sent(), setup.latencyParts()).of(latency),
-                new OutagesWithDetails(outages, new FaultImpact(setup, requests).table()),
+                new NoticeableOutages(requests, setup).all(),
                 ClientsByZone.of(setup, requests),
                 AttemptFigures.of(history, setup.retries(), end),
                 plan,

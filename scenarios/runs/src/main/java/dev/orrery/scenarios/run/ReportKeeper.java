@@ -23,8 +23,6 @@ final class ReportKeeper implements Observer {
     /** The maximum number of recorded state series, one for each reported number of each node. */
     static final int MAX_SERIES = 2_000;
 
-    private final RoleOverlap leaders = RoleOverlap.ofLeaders();
-    private final RoleOverlap holders = RoleOverlap.ofHolders();
     final List<RoleChange> roles = new ArrayList<>();
     private final Map<Watched, StateSeries> series = new LinkedHashMap<>();
     private long rolesLeftOut;
@@ -42,8 +40,7 @@ final class ReportKeeper implements Observer {
     /** Records that a server was removed. That others are down follows from the faults that stopped them. */
     @Override
     public void down(NodeId node, long at) {
-        leaders.down(node, at);
-        holders.down(node, at);
+
         if (simulation != null && simulation.isRemoved(node)) {
             role(node, Lane.DOWN, at);
         }
@@ -51,8 +48,7 @@ final class ReportKeeper implements Observer {
 
     @Override
     public void role(NodeId node, String role, long at) {
-        leaders.role(node, role, at);
-        holders.role(node, role, at);
+
         if (roles.size() < MAX_ROLE_CHANGES) {
             roles.add(new RoleChange(at, node.name(), role));
         } else {
@@ -82,8 +78,8 @@ final class ReportKeeper implements Observer {
         return new NodeReports(roles, states);
     }
 
-    /** Returns notices about omitted reports, and about nodes that shared an exclusive role before a time in nanoseconds. */
-    List<String> notices(boolean isOneGroup, long end) {
+    /** Returns notices about omitted reports. */
+    List<String> notices() {
         List<String> notices = new ArrayList<>();
         if (rolesLeftOut > 0) {
             notices.add("the last " + rolesLeftOut + " role changes are omitted: a result stores at most "
@@ -97,11 +93,6 @@ final class ReportKeeper implements Observer {
             notices.add(thinned + (thinned == 1 ? " state series was" : " state series were")
                     + " downsampled to at most " + Gauge.CAPACITY + " points");
         }
-        // Separate groups each elect their own leader.
-        if (isOneGroup) {
-            leaders.notice(end).ifPresent(notices::add);
-        }
-        holders.notice(end).ifPresent(notices::add);
         return notices;
     }
 }

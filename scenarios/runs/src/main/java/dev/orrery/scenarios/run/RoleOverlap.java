@@ -1,8 +1,11 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.result.OverlapNotice;
+import dev.orrery.scenarios.result.RunDetails;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.Observer;
+import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +29,20 @@ final class RoleOverlap implements Observer {
     private final List<Overlap> overlaps = new ArrayList<>();
 
     /** A period, in virtual nanoseconds, in which at least two of these nodes had the role at every moment. */
-    private record Overlap(long from, long to, Set<NodeId> nodes, String role) {
+    record Overlap(long from, long to, Set<NodeId> nodes, String role) {
+        String notice() {
+            return describe((nodes.size() == 2 ? " both" : "") + RunResult.AT_ONCE + role);
+        }
+
+        RunDetails.Overlap detail() {
+            return new RunDetails.Overlap(role, describe(" overlapped"));
+        }
+
+        private String describe(String verb) {
+            return (nodes.size() == 2 ? "" : "at least two of ") + OperationText.list(List.copyOf(nodes)) + verb
+                    + " for " + Durations.brief(to - from) + ", starting at " + Durations.brief(from);
+        }
+
         long within(long begin, long end) {
             return Math.min(to, end) - Math.max(from, begin);
         }
@@ -92,13 +108,12 @@ final class RoleOverlap implements Observer {
                 .reduce(0, Math::max);
     }
 
-    /** Returns a notice about the longest overlap until the end of a run; empty if all were short. */
-    Optional<String> notice(long end) {
+    /** Returns the longest overlap until the end of a run; empty if all were short. */
+    Optional<Overlap> noticeable(long end) {
         long longest = longest(0, end);
         return overlaps.stream()
                 .filter(overlap -> longest >= NOTICED_NANOS && overlap.within(0, end) == longest)
                 .findFirst()
-                .map(overlap -> OverlapNotice.of(List.copyOf(overlap.nodes()), overlap.role(), overlap.from(), longest))
-                .map(OverlapNotice::text);
+                .map(overlap -> new Overlap(overlap.from(), overlap.from() + longest, overlap.nodes(), overlap.role()));
     }
 }

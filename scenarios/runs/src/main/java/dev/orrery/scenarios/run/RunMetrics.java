@@ -117,6 +117,14 @@ public final class RunMetrics {
         };
     }
 
+    /** Returns whether a latency would be higher if the clients had a longer timeout. */
+    public boolean isCappedByTimeout(Metric metric, BigDecimal value) {
+        return metric.measure().isLatency()
+                && timed(requests(metric).ledger(), metric.f()).stream()
+                        .anyMatch(request -> request.timedOut()
+                                && (metric.measure() == Measure.MEAN || request.latency() <= value.longValue()));
+    }
+
     long requestsUntil() {
         return requests.ledger().until();
     }

@@ -253,7 +253,7 @@ final class RunSetup {
 
     private void observe() {
         simulation.observe(cluster.observer());
-        if (!notes.isEmpty()) {
+        if (options.reports() || !notes.isEmpty()) {
             simulation.observe(notes);
         }
         if (options.reports()) {

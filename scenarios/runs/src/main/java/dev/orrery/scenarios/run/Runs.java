@@ -2,12 +2,16 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.ClientZones;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.OperationCounts;
+import dev.orrery.scenarios.result.OutagesWithDetails;
 import dev.orrery.scenarios.result.RequestFigures;
+import dev.orrery.scenarios.result.RunDetails;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
@@ -149,7 +153,9 @@ public final class Runs {
     private RunResult result(
             RunEnd end, long began, Verdicts verdicts, RequestMetrics requests, @Nullable LockUsage lock) {
         Simulation simulation = setup.simulation();
-        List<String> notices = setup.reports().notices(RunMetrics.isOneGroup(setup.cluster()), simulation.now());
+        List<RoleOverlap.Overlap> overlaps = options.reports() ? overlaps() : List.of();
+        List<String> notices = setup.reports().notices();
+        overlaps.forEach(overlap -> notices.add(overlap.notice()));
         List<CheckVerdict> checks = kind.checks(verdicts, requests.ledger());
         Optional.ofNullable(kind.programNotice(simulation)).ifPresent(notices::add);
         ReportFigures figures = options.reports() ? ReportFigures.of(scenario, setup, requests) : ReportFigures.NONE;
@@ -170,10 +176,15 @@ public final class Runs {
         List<FaultWarning> warnings = new ArrayList<>();
         // A hunt draws its faults and clients at random, so the scenario's author has nothing to fix.
         if (!subject.scenario().hunt()) {
-            warnings.addAll(SettingWarnings.of(scenario, setup, requests.ledger(), outcome.verdict()));
+            warnings.addAll(SettingWarnings.of(scenario, setup, requests, outcome.verdict()));
             warnings.addAll(kind.warnings());
         }
         warnings.addAll(figures.plan().warnings(FaultWarning.Topic.STEP));
+        RunDetails details = new RunDetails(
+                options.reports() ? new FaultImpact(setup, requests).table() : ImpactTable.NONE,
+                overlaps.stream().map(RoleOverlap.Overlap::detail).toList(),
+                options.reports() ? switchedOff(checks, expected) : List.of(),
+                verdicts.notGuaranteed);
         return new RunResult(
                 new Source(
                         VERSION,
@@ -190,7 +201,7 @@ public final class Runs {
                 checks,
                 OperationCounts.of(simulation.history()),
                 figures.latency(),
-                figures.outages(),
+                new OutagesWithDetails(figures.outages(), details),
                 figures.zones(),
                 figures.attempts(),
                 setup.notes().goals(),
@@ -209,6 +220,26 @@ public final class Runs {
                 figures.breakdown(),
                 lock,
                 options.reports() ? RequestFigures.of(requests.ledger()) : RequestFigures.counting(requests.ledger()));
+    }
+
+    private List<RoleOverlap.Overlap> overlaps() {
+        List<RoleOverlap.Overlap> overlaps = new ArrayList<>();
+        // Separate groups each elect their own leader.
+        if (RunMetrics.isOneGroup(setup.cluster())) {
+            setup.notes().leaders.noticeable(setup.simulation().now()).ifPresent(overlaps::add);
+        }
+        setup.notes().holders.noticeable(setup.simulation().now()).ifPresent(overlaps::add);
+        return overlaps;
+    }
+
+    private List<String> switchedOff(List<CheckVerdict> checks, String expected) {
+        SystemSpec system = scenario.system();
+        return checks.stream()
+                .filter(check -> check.notExercised() != null)
+                .map(CheckVerdict::name)
+                .filter(name -> system.provider().isSwitchedOff(name, system.options()))
+                .filter(name -> !name.equals(expected) && !subject.namedChecks().contains(name))
+                .toList();
     }
 
     private Extent extent(long began) {

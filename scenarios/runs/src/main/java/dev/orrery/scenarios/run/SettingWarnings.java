@@ -33,7 +33,8 @@ final class SettingWarnings {
 
     private SettingWarnings() {}
 
-    static List<FaultWarning> of(Scenario scenario, RunSetup setup, RequestLedger ledger, Verdict verdict) {
+    static List<FaultWarning> of(Scenario scenario, RunSetup setup, RequestMetrics requests, Verdict verdict) {
+        RequestLedger ledger = requests.ledger();
         List<FaultWarning> warnings = new ArrayList<>();
         heldBackLoad(scenario, ledger, setup.clients().size()).ifPresent(warnings::add);
         setup.faults().prolonged().stream()
@@ -51,6 +52,7 @@ final class SettingWarnings {
         if (verdict == Verdict.PASS) {
             pooledSteps(scenario, ledger).ifPresent(warnings::add);
             slowWithoutCpu(scenario).ifPresent(warnings::add);
+            understatedOutage(scenario, requests).ifPresent(warnings::add);
             setup.cluster()
                     .safeguards()
                     .forEach((option, what) -> warnings.add(FaultWarning.ofSetting("system.options." + option, what)));
@@ -166,5 +168,20 @@ final class SettingWarnings {
                         "thresholds",
                         limit.name() + " pools all steps of the lock: to limit the wait for it, use " + first
                                 + "-latency"));
+    }
+
+    private static Optional<FaultWarning> understatedOutage(Scenario scenario, RequestMetrics requests) {
+        boolean countsRequests = scenario.workload().load() instanceof Load.Closed
+                && scenario.thresholds().stream()
+                        .map(Threshold::measure)
+                        .anyMatch(measure -> measure.isShare() || (measure.isLatency() && !measure.isLongest()));
+        return countsRequests
+                        && (!requests.noticeableOutages().isEmpty()
+                                || requests.ledger().due().stream().anyMatch(Request::missed))
+                ? Optional.of(
+                        FaultWarning.ofSetting(
+                                "workload.think",
+                                "with 'think', clients send nothing while they wait, so percentages and percentiles understate an outage: use 'rate', or a threshold on 'unavailable'"))
+                : Optional.empty();
     }
 }

@@ -6,7 +6,9 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.sim.check.Check;
 import dev.orrery.sim.schedule.Schedule;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -75,5 +77,12 @@ public record Subject(Scenario scenario, String text, String sha256) {
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every Java has SHA-256", impossible);
         }
+    }
+
+    /** Returns the checks that the scenario's author listed. */
+    public List<String> namedChecks() {
+        return text.contains("checks") && YamlReader.parse(text).at("checks") != null
+                ? scenario.checks().stream().map(Check::name).toList()
+                : List.of();
     }
 }

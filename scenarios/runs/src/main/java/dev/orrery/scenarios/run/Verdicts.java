@@ -18,6 +18,9 @@ import dev.orrery.sim.system.ProgramStoppedException;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,6 +36,9 @@ final class Verdicts {
 
     /** The names of the checks that have thrown an exception. */
     final List<String> brokenChecks = new ArrayList<>();
+
+    /** The invariants that only counted violations, each with the reason. */
+    final Map<String, String> notGuaranteed = new TreeMap<>();
 
     Verdicts(RunSetup setup, boolean interrupted) {
         this.setup = setup;
@@ -86,6 +92,7 @@ final class Verdicts {
                         .inStep(violation.event());
             }
         }
+        Optional.ofNullable(invariant.notGuaranteed()).ifPresent(reason -> notGuaranteed.put(check.name(), reason));
         return interrupted
                 ? unknown(check.name(), "not violated before the run was interrupted")
                 : new CheckVerdict(

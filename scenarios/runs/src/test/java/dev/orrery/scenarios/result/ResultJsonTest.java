@@ -135,6 +135,9 @@ final class ResultJsonTest {
                     {"from":10,"to":30,"scope":"key 7","faults":["f1"],"reason":"n2 was down","end":"5ms after f1 ended","operations":[1]}
                   ],
                   "impact": {"operation":"all","periods":[],"atLeastFrom":{}},
+                  "overlaps": [],
+                  "switchedOff": [],
+                  "notGuaranteed": {},
                   "zones": [
                     {"zone":"a","clients":1,"operations":{"ok":1,"fail":0,"info":0,"open":0},"latency":{"f":"all","count":1,"p50":2,"p90":3,"p99":4,"p999":5,"max":6,"mean":7},"outages":[]}
                   ],
@@ -198,7 +201,8 @@ final class ResultJsonTest {
     void resultEndsWithVersionsAndReproducingCommand() {
         assertEquals("""
                   "notices": ["a notice"],
-                  "reproduce": "orrery run greeter --seed 0x2A"
+                  "reproduce": "orrery run greeter --seed 0x2A",
+                  "arguments": []
                 }
                 """, written().replaceFirst("(?s).*(?=  \"notices\")", ""));
         assertEquals(

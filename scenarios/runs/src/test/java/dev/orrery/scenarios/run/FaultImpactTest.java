@@ -89,6 +89,39 @@ final class FaultImpactTest {
     }
 
     @Test
+    void zoneOutageHasARowEvenIfAllRequestsSucceed() throws IOException {
+        RunResult result = run("""
+                system: {name: raft-kv, nodes: {count: 3, zones: [a, b, c]}}
+                workload: {name: register, zones: [a, b], rate: 20/s, timeout: 5s}
+                faults: [{partition: {shape: zone, target: {zone: a}}, at: 1s, for: 2s}]
+                """);
+        ImpactPeriod period = result.impact().worstFirst().get(0);
+        ImpactPeriod.Time outage = requireNonNull(period.zoneOutages().get("zone a"));
+        assertEquals(0, period.missed());
+        assertEquals(result.zones().get(0).longestOutage(), outage.nanos());
+        assertEquals(outage.text(), result.impact().cells(1).rows().get(2).get(3));
+    }
+
+    @Test
+    void overlappingFaultsKeepTheirTargets() throws IOException {
+        RunResult result = run("""
+                system: dynamo-kv
+                workload: {name: mv-register, rate: 20/s}
+                faults: [{pause: n1, at: 1s, for: 2s}, {kill: n2, at: 2s, for: 2s}, {pause: n3, at: 3s, for: 1s}]
+                """);
+        assertEquals(
+                "2x pause n1, n3 + kill n2", result.impact().worstFirst().get(0).label());
+    }
+
+    @Test
+    void thinkingClientsGetAWarningOnlyWithAnOutage() throws IOException {
+        String closed =
+                "system: raft-kv\nworkload: {name: register, clients: 1, think: 100ms}\nthresholds: {answered: '> 50%'}\n";
+        assertEquals(List.of(), warnings(run(closed)));
+        assertEquals(List.of("workload.think"), warnings(run(closed + "faults: [{pause: all, at: 2s, for: 2s}]")));
+    }
+
+    @Test
     void onlyATimeoutMakesALatencyALowerBound() throws IOException {
         ImpactTable table =
                 run("system: raft-kv\nworkload: {name: register, rate: 10/s}\nfaults: [{pause: {mode: all}, at: 1s, for: 2s}]")
@@ -150,7 +183,7 @@ final class FaultImpactTest {
     void storedResultKeepsItsTable() throws IOException {
         RunResult result = run(NO_WRITES);
         String json = ResultJson.DOCUMENT.text(new ResultDocument(result, ""));
-        assertEquals(result.impact(), ResultJson.DOCUMENT.read(json).result().impact());
+        assertEquals(result.details(), ResultJson.DOCUMENT.read(json).result().details());
     }
 
     @Test

@@ -51,7 +51,7 @@ final class CheckSummary {
         List<CheckVerdict> others = checks.stream()
                 .filter(check -> check.verdict() == Verdict.PASS
                         && !isListed.test(check.name())
-                        && !RunCaveats.onlyMeasures(check)
+                        && !result.details().notGuaranteed().containsKey(check.name())
                         && !check.name().equals(result.outcome().expect()))
                 .toList();
         List<CheckVerdict> folded = others.size() > 1 ? others : List.of();

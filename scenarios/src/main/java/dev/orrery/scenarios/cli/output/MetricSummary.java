@@ -14,7 +14,6 @@ import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Outage;
-import dev.orrery.scenarios.result.OverlapNotice;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
@@ -264,7 +263,7 @@ final class MetricSummary {
             }
             addFigure("faults", String.join(", ", counts));
         }
-        result.atOnce().stream().map(OverlapNotice::new).forEach(each -> addFigure(each.label(), each.description()));
+        result.details().overlaps().forEach(each -> addFigure(each.label(), each.description()));
         addSome("not fired", plan.skipped());
         if (!result.hasServices()) {
             addSome("held back", plan.heldBack());

@@ -6,8 +6,6 @@ import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
-import dev.orrery.scenarios.language.YamlNode;
-import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.replay.LineDifference;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -18,7 +16,6 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.LogExcerpt;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.SimulationException;
-import dev.orrery.sim.check.Check;
 import dev.orrery.sim.random.Seed;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -46,19 +43,15 @@ public record RunOutput(CommandOutput output) {
     public void end(Subject subject, FinishedRun run, RunFolder folder, Reproduction reproduction) {
         RunResult result = run.result();
         if (output.json()) {
-            ResultJson.DOCUMENT.write(new ResultDocument(result, reproduction.anywhere()), output.out());
+            ResultJson.DOCUMENT.write(
+                    new ResultDocument(result, reproduction.anywhere(), reproduction.arguments()), output.out());
             output.out().flush();
             return;
         }
-        List<String> named = namedChecks(subject);
+        List<String> named = subject.namedChecks();
         Predicate<String> isListed = check -> output.verbose() || result.hasServices() || named.contains(check);
         SystemSpec system = subject.scenario().system();
-        List<CheckVerdict> checks = result.checks().stream()
-                .filter(check -> check.notExercised() == null
-                        || isListed.test(check.name())
-                        || check.name().equals(result.outcome().expect())
-                        || !system.provider().isSwitchedOff(check.name(), system.options()))
-                .toList();
+        List<CheckVerdict> checks = output.verbose() ? result.checks() : result.countedChecks();
         if (!output.quiet()) {
             if (LogExcerpt.explains(result)) {
                 output.print(LogExcerpt.of(run.log()).stream()
@@ -77,7 +70,7 @@ public record RunOutput(CommandOutput output) {
                     .filter(notice -> output.verbose() || !notice.equals(RunResult.THRESHOLDS_SKIPPED))
                     .forEach(notice -> output.printField("note", notice));
         }
-        output.print(output.symbols().warnings(RunCaveats.warnings(subject.scenario(), result)));
+        output.print(output.symbols().warnings(RunCaveats.warnings(subject.scenario(), run)));
         output.print(List.of(RunSummary.verdict(result, checks, output.symbols())));
         if (!result.outcome().expected()) {
             output.printField("reproduce", reproduction.typed());
@@ -94,13 +87,6 @@ public record RunOutput(CommandOutput output) {
             }
             folder.notices().forEach(notice -> output.printField("note", notice));
         }
-    }
-
-    /** Returns the checks that the scenario's author listed. */
-    private static List<String> namedChecks(Subject subject) {
-        return YamlReader.parse(subject.text()) instanceof YamlNode.Mapping root && root.find("checks") != null
-                ? subject.scenario().checks().stream().map(Check::name).toList()
-                : List.of();
     }
 
     /** Prints the directory of the chart files, if the run has any. */

@@ -14,7 +14,6 @@ import dev.orrery.scenarios.sweep.Summary;
 import dev.orrery.scenarios.sweep.Tally;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
-import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -131,15 +130,7 @@ public final class SweepSummary {
 
     private void addThresholds(StatusSymbols symbols) {
         for (Summary.Threshold threshold : summary.thresholds()) {
-            String missed = threshold.missed() == 0
-                    ? "met by " + Format.count(threshold.seeds(), "seed")
-                    : "missed by " + Format.count(threshold.missed()) + " of "
-                            + Format.count(threshold.seeds(), "seed");
-            lines.add(INDENT + (threshold.missed() == 0 ? symbols.pass() : symbols.fail()) + " " + threshold.name()
-                    + INDENT + missed + "; median " + threshold.median() + ", worst "
-                    + Durations.brief(threshold.worst(), threshold.limit())
-                    + " with seed "
-                    + text(threshold.worstSeed()) + "; limit " + threshold.limit());
+            lines.add(INDENT + symbols.of(threshold.verdict()) + " " + threshold.name() + INDENT + threshold.words());
             if (threshold.missed() == 0) {
                 RunCaveats.ofSweptThreshold(threshold.name(), summary.requests())
                         .ifPresent(caveat -> lines.add(DEEP + caveat));
