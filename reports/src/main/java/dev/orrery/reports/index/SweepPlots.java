@@ -17,7 +17,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Plots of a sweep's summary: the verdict on each seed, failures by signature, and how often goals were reached. */
 final class SweepPlots {
@@ -47,12 +46,10 @@ final class SweepPlots {
     /** Returns the name of the scenario, with the values that were set in it. */
     static String variant(Map<?, ?> summary) {
         String scenario = String.valueOf(summary.get("scenario"));
+        // The last directory is named after the overrides.
         return summary.get("overrides") instanceof List<?> values && !values.isEmpty()
-                // The last folder is that of the variant.
-                ? scenario.replaceFirst("/[^/]*$", "") + " with "
-                        + values.stream()
-                                .map(value -> Overrides.shown(String.valueOf(value)))
-                                .collect(Collectors.joining(", "))
+                ? new Overrides(values.stream().map(String::valueOf).toList())
+                        .title(scenario.replaceFirst("/[^/]*$", ""))
                 : scenario;
     }
 

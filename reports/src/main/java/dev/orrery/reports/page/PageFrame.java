@@ -197,4 +197,15 @@ public final class PageFrame {
         page.open("section", "id", part.id()).element("h2", part.heading()).line();
         page.append(part.content()).close().line();
     }
+
+    /** Adds what follows the main table in most reports: the charts, the other tables, and the folded settings. */
+    public void remainder(List<Plot> plots, Stream<Table> tables, List<String> settings) {
+        if (!plots.isEmpty()) {
+            section("charts", "Charts");
+            plots.forEach(this::chart);
+        }
+        tables.forEach(this::section);
+        folded("settings", "Settings");
+        list(settings.stream());
+    }
 }

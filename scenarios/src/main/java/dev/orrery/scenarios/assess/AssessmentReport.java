@@ -110,14 +110,7 @@ public record AssessmentReport(
         page.tile("mitigations", Format.count(assessment.mitigations().size()), "settings that helped");
         tables.stream().limit(1).forEach(page::lead);
         page.note(text.limits());
-        List<Plot> plots = plots(run);
-        if (!plots.isEmpty()) {
-            page.section("charts", "Charts");
-            plots.forEach(page::chart);
-        }
-        tables.stream().skip(1).forEach(page::section);
-        page.folded("settings", "Settings");
-        page.list(settings().stream());
+        page.remainder(plots(run), tables.stream().skip(1), settings());
         return page.html();
     }
 

@@ -102,14 +102,14 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
         page.note(scenario.description());
         page.command("Reproduce", reproduce);
         page.lead(new Table("systems", "Comparison", HEADING, rows()));
-        page.section("charts", "Charts");
-        plots().forEach(page::chart);
-        page.folded("settings", "Settings");
-        page.list(Stream.of(
-                "The scenario and the seed are the same: clients send the same requests at the same"
-                        + " times, and faults that target a role hit the node that has the role.",
-                "messages/op counts the messages between servers per completed operation, including"
-                        + " heartbeats and elections."));
+        page.remainder(
+                plots(),
+                Stream.of(),
+                List.of(
+                        "The scenario and the seed are the same: clients send the same requests at the same"
+                                + " times, and faults that target a role hit the node that has the role.",
+                        "messages/op counts the messages between servers per completed operation, including"
+                                + " heartbeats and elections."));
         return page.html();
     }
 

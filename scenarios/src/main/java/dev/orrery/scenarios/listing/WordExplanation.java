@@ -152,12 +152,7 @@ public final class WordExplanation {
     /** Returns all words that are explained, as suggestions for unknown ones. */
     public static List<String> words() {
         List<String> words = new ArrayList<>(ProblemCode.ids());
-        Catalog.onClassPath()
-                .checks()
-                .forEach(origin -> words.add(origin.check().name()));
-        for (StandingCheck check : StandingCheck.values()) {
-            words.add(check.text());
-        }
+        Listing.CHECKS.all().forEach(check -> words.add(String.valueOf(check.get("name"))));
         for (Map<String, Object> item : Items.ALL) {
             words.add(String.valueOf(item.get("name")));
             PARTS.keySet().stream()

@@ -23,7 +23,7 @@ final class Groups {
             new TreeMap<>(Comparator.comparingLong(Key::hash).thenComparing(Key::signature));
     private long runs;
 
-    /** The kept groups, ordered by hash. */
+    /** The smallest seeds of all runs, whatever their group. */
     final FirstSeeds seeds = new FirstSeeds();
 
     private record Key(long hash, Signature signature) {

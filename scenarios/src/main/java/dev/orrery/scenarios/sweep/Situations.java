@@ -2,9 +2,7 @@ package dev.orrery.scenarios.sweep;
 
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.LongStream;
 
 /**
@@ -97,12 +95,10 @@ final class Situations {
      * have shown something new.
      */
     long runsWithTheirOwn() {
-        Set<Long> owners = new HashSet<>();
-        for (long number : numbers()) {
-            if (seed(number) != SEVERAL) {
-                owners.add(seed(number));
-            }
-        }
-        return owners.size();
+        return Arrays.stream(numbers())
+                .map(this::seed)
+                .filter(seed -> seed != SEVERAL)
+                .distinct()
+                .count();
     }
 }

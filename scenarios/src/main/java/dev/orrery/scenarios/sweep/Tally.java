@@ -57,12 +57,7 @@ public final class Tally {
     /** The scenario and the options that run a seed, for the report of a merged sweep; empty if unknown. */
     List<String> arguments = List.of();
 
-    private long passed;
-    private long shown;
-    private long events;
-    private long virtualNanos;
-    private OperationCounts operations = new OperationCounts(0, 0, 0, 0);
-    private RequestCounts requests = RequestCounts.NONE;
+    private Sums sums = new Sums(0, 0, 0, 0, new OperationCounts(0, 0, 0, 0), RequestCounts.NONE);
 
     /**
      * The number of times that a goal was reached.
@@ -201,17 +196,18 @@ public final class Tally {
     }
 
     /** Adds sums over other runs. */
-    void add(Sums sums) {
-        passed += sums.passed();
-        shown += sums.shown();
-        events += sums.events();
-        requests = requests.plus(sums.requests());
-        virtualNanos += sums.virtualNanos();
-        operations = new OperationCounts(
-                operations.ok() + sums.operations().ok(),
-                operations.fail() + sums.operations().fail(),
-                operations.info() + sums.operations().info(),
-                operations.open() + sums.operations().open());
+    void add(Sums more) {
+        sums = new Sums(
+                sums.passed + more.passed,
+                sums.shown + more.shown,
+                sums.events + more.events,
+                sums.virtualNanos + more.virtualNanos,
+                new OperationCounts(
+                        sums.operations.ok() + more.operations.ok(),
+                        sums.operations.fail() + more.operations.fail(),
+                        sums.operations.info() + more.operations.info(),
+                        sums.operations.open() + more.operations.open()),
+                sums.requests.plus(more.requests));
     }
 
     /** Adds the occurrences of a goal in other runs. */
@@ -233,11 +229,11 @@ public final class Tally {
 
     /** Returns the sums over all runs. */
     public Sums sums() {
-        return new Sums(passed, shown, events, virtualNanos, operations, requests);
+        return sums;
     }
 
     /** Returns the number of runs. */
     long runs() {
-        return passed + failures.runs() + doubts.runs();
+        return sums.passed + failures.runs() + doubts.runs();
     }
 }

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.ExecutedPlan;
+import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.MetricFigures;
@@ -27,72 +28,56 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The parts of a result that only its readers need. Runs without a page, such as those of a sweep, lack them.
- *
- * @param ring the owners of key ranges; null if the system does not partition its keys
- * @param notices remarks on the measurements
- */
-record ReportFigures(
-        List<LatencyFigures> latency,
-        List<LatencyBreakdown> breakdown,
-        List<Outage> outages,
-        List<ZoneFigures> zones,
-        AttemptFigures attempts,
-        ExecutedPlan plan,
-        List<MessageCounts> messages,
-        MetricFigures metrics,
-        CapacityFigures capacity,
-        List<Exhibit> exhibits,
-        @Nullable Ring ring,
-        List<String> notices) {
-    static final ReportFigures NONE = new ReportFigures(
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            AttemptFigures.NONE,
-            ExecutedPlan.NONE,
-            List.of(),
-            MetricFigures.NONE,
-            CapacityFigures.NONE,
-            List.of(),
-            null,
-            List.of());
+/** The parts of a result that only its readers need. They stay empty in runs without a report, such as the runs of a sweep. */
+final class ReportFigures {
+    List<LatencyFigures> latency = List.of();
+    List<LatencyBreakdown> breakdown = List.of();
+    List<Outage> outages = List.of();
+    ImpactTable impact = ImpactTable.NONE;
+    List<ZoneFigures> zones = List.of();
+    AttemptFigures attempts = AttemptFigures.NONE;
+    ExecutedPlan plan = ExecutedPlan.NONE;
+    List<MessageCounts> messages = List.of();
+    MetricFigures metrics = MetricFigures.NONE;
+    CapacityFigures capacity = CapacityFigures.NONE;
+
+    @Nullable
+    Ring ring;
+
+    final List<Exhibit> exhibits = new ArrayList<>();
+    final List<String> notices = new ArrayList<>();
 
     /** Measures a run at its end. */
-    static ReportFigures of(Scenario scenario, RunSetup setup, RequestMetrics requests) {
+    ReportFigures(RunSetup setup, RequestMetrics requests) {
+        if (!setup.options.reports()) {
+            return;
+        }
+        Scenario scenario = setup.scenario;
         Simulation simulation = setup.simulation();
         History history = simulation.history();
         long end = simulation.now();
-        ExecutedPlan plan = FaultReport.of(setup.faults(), simulation);
-        CapacityReport capacity = new CapacityReport(scenario, simulation);
-        List<Exhibit> exhibits = new ArrayList<>(capacity.exhibits());
+        plan = FaultReport.of(setup.faults(), simulation);
+        CapacityReport load = new CapacityReport(scenario, simulation);
+        exhibits.addAll(load.exhibits());
         exhibits.addAll(setup.cluster().exhibits());
-        List<String> notices = new ArrayList<>();
         mostFrequentError(history)
                 .filter(error -> 2 * error.getValue() > history.size())
                 .ifPresent(error -> notices.add("most operations did not succeed: " + error.getKey()));
-        notices.addAll(capacity.notices());
+        notices.addAll(load.notices());
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
             cost(scenario, setup, setup.measuredOperations()).ifPresent(notices::add);
         }
         RequestLedger successful = requests.successful();
-        List<LatencyFigures> latency = LatencyFigures.of(successful);
-
-        return new ReportFigures(
-                latency,
-                new LatencySplit(successful.due(), requests.ledger().sent(), setup.latencyParts()).of(latency),
-                new NoticeableOutages(requests, setup).all(),
-                ClientsByZone.of(setup, requests),
-                AttemptFigures.of(history, setup.retries(), end),
-                plan,
-                messages(simulation),
-                MetricFigures.of(simulation.metrics(), end),
-                capacity.figures(requests.ledger(), setup.cluster().backends(scenario.warmUp())),
-                exhibits,
-                setup.cluster().ring(history),
-                notices);
+        latency = LatencyFigures.of(successful);
+        breakdown = new LatencySplit(successful.due(), requests.ledger().sent(), setup.latencyParts()).of(latency);
+        outages = new NoticeableOutages(requests, setup).all();
+        impact = new FaultImpact(setup, requests).table();
+        zones = ClientsByZone.of(setup, requests);
+        attempts = AttemptFigures.of(history, setup.retries(), end);
+        messages = messages(simulation);
+        metrics = MetricFigures.of(simulation.metrics(), end);
+        capacity = load.figures(requests.ledger(), setup.cluster().backends(scenario.warmUp()));
+        ring = setup.cluster().ring(history);
     }
 
     /** Returns the metrics by which the Fly.io challenges judge a solution; empty if there was no operation. */

@@ -7,7 +7,6 @@ import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
-import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.OutagesWithDetails;
 import dev.orrery.scenarios.result.RequestFigures;
@@ -158,8 +157,8 @@ public final class Runs {
         overlaps.forEach(overlap -> notices.add(overlap.notice()));
         List<CheckVerdict> checks = kind.checks(verdicts, requests.ledger());
         Optional.ofNullable(kind.programNotice(simulation)).ifPresent(notices::add);
-        ReportFigures figures = options.reports() ? ReportFigures.of(scenario, setup, requests) : ReportFigures.NONE;
-        notices.addAll(figures.notices());
+        ReportFigures figures = new ReportFigures(setup, requests);
+        notices.addAll(figures.notices);
         boolean needsBalance = options.reports()
                 || scenario.thresholds().stream()
                         .anyMatch(threshold -> threshold.measure().isBalance());
@@ -179,9 +178,9 @@ public final class Runs {
             warnings.addAll(SettingWarnings.of(scenario, setup, requests, outcome.verdict()));
             warnings.addAll(kind.warnings());
         }
-        warnings.addAll(figures.plan().warnings(FaultWarning.Topic.STEP));
+        warnings.addAll(figures.plan.warnings(FaultWarning.Topic.STEP));
         RunDetails details = new RunDetails(
-                options.reports() ? new FaultImpact(setup, requests).table() : ImpactTable.NONE,
+                figures.impact,
                 overlaps.stream().map(RoleOverlap.Overlap::detail).toList(),
                 options.reports() ? switchedOff(checks, expected) : List.of(),
                 verdicts.notGuaranteed);
@@ -200,24 +199,24 @@ public final class Runs {
                 systemFacts(),
                 checks,
                 OperationCounts.of(simulation.history()),
-                figures.latency(),
-                new OutagesWithDetails(figures.outages(), details),
-                figures.zones(),
-                figures.attempts(),
+                figures.latency,
+                new OutagesWithDetails(figures.outages, details),
+                figures.zones,
+                figures.attempts,
                 setup.notes().goals(),
                 thresholds,
-                figures.plan().withWarnings(warnings),
+                figures.plan.withWarnings(warnings),
                 setup.reports().reports(),
-                figures.messages(),
+                figures.messages,
                 simulation.digest().checkpoints(),
-                figures.metrics(),
-                figures.capacity(),
-                figures.exhibits(),
-                figures.ring(),
+                figures.metrics,
+                figures.capacity,
+                figures.exhibits,
+                figures.ring,
                 Versions.current(VERSION, setup.cluster().binaries()),
                 notices,
                 balance,
-                figures.breakdown(),
+                figures.breakdown,
                 lock,
                 options.reports() ? RequestFigures.of(requests.ledger()) : RequestFigures.counting(requests.ledger()));
     }

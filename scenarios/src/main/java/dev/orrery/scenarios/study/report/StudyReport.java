@@ -38,13 +38,7 @@ public record StudyReport(StudySpec spec, Seed seed, Study study) {
         page.headline(spec.description());
         page.command("Reproduce", reproduce);
         study.tables().stream().limit(1).forEach(page::lead);
-        if (!study.plots().isEmpty()) {
-            page.section("charts", "Charts");
-            study.plots().forEach(page::chart);
-        }
-        study.tables().stream().skip(1).forEach(page::section);
-        page.folded("settings", "Settings");
-        page.list(study.settings().stream());
+        page.remainder(study.plots(), study.tables().stream().skip(1), study.settings());
         folder.write(RunFolder.REPORT, text -> text.append(page.html()));
         folder.write(RunFolder.STUDY, text -> text.append(json()));
         folder.finish();
