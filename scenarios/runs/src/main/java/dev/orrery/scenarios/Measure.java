@@ -35,23 +35,9 @@ public enum Measure {
             Source.LATENCIES,
             Unit.NANOSECONDS,
             -1,
-            "A latency percentile of all requests, from the time at which they were due. A request without"
-                    + " success counts with the time that it waited. You can"
-                    + " use any percentile: p50 is the median, p999 is 99.9%, and p100 is the maximum. For one operation type, start with its name, as in"
-                    + " read-latency.p99. For broadcast and g-set, stable-latency.p99 is the time from the"
-                    + " acknowledgement of an element to the last read that lacks it."),
-    MAX(
-            "max",
-            Source.LATENCIES,
-            Unit.NANOSECONDS,
-            -1,
-            "The maximum latency of all operations, or of one operation type, as in" + " read-latency.max."),
-    MEAN(
-            "mean",
-            Source.LATENCIES,
-            Unit.NANOSECONDS,
-            -1,
-            "The mean latency of all operations, or of one operation type, as in" + " read-latency.mean."),
+            "A latency percentile of your choice: p50 is the median, p999 is 99.9%, and p100 is the maximum. Use read-latency.p99 for reads alone. For broadcast and g-set, stable-latency.p99 runs from an element's acknowledgement to the last read that lacks it."),
+    MAX("max", Source.LATENCIES, Unit.NANOSECONDS, -1, "The maximum latency."),
+    MEAN("mean", Source.LATENCIES, Unit.NANOSECONDS, -1, "The mean latency."),
     UNAVAILABLE(
             "unavailable",
             Source.OUTAGES,
@@ -63,112 +49,91 @@ public enum Measure {
             Source.LOST_WRITES,
             Unit.COUNT,
             -1,
-            "The number of acknowledged writes that the cluster no longer has at the end of the run. primary-copy"
-                    + " reports it."),
+            "The acknowledged writes that a primary-copy cluster lacks at the end."),
     REPLICA_LAG(
             "replica-lag",
             Source.COMMITS,
             Unit.NANOSECONDS,
             -1,
-            "The longest time for which a running server lacked a committed command. Raft and Multi-Paxos report it."),
+            "The longest time that a running Raft or Multi-Paxos server lacked a committed command."),
     SEVERAL_LEADERS(
             "several-leaders",
             Source.LEADERS,
             Unit.NANOSECONDS,
             -1,
-            "The longest time for which several servers in a group acted as leader, because one of them did not know"
-                    + " that it had been replaced."),
+            "The longest time that several servers in a group acted as leader."),
     SEVERAL_HOLDERS(
             "several-holders",
             Source.HOLDERS,
             Unit.NANOSECONDS,
             -1,
-            "The longest time for which several clients believed that they held the same lock, because one of them"
-                    + " did not or could not check its lease."),
+            "The longest time that several clients believed they held the same lock."),
     TAKEOVER(
             "takeover",
             Source.ELECTION,
             Unit.NANOSECONDS,
             -1,
-            "For the leader-election workload: the longest time from the failure of a leader until the next leader"
-                    + " has the lock."),
+            "For leader-election: the longest time from a leader's failure until its successor has the lock."),
     NEEDLESS_LOSSES(
             "needless-losses",
             Source.ELECTION,
             Unit.COUNT,
             -1,
-            "For the leader-election workload: the number of times that a leader lost its lease although it was"
-                    + " running and could reach the protected resource and the lock's servers."),
+            "For leader-election: the leases lost by a running leader that could reach the resource and a majority of lock servers, running or paused."),
     DUPLICATE_RUNS(
-            "duplicate-runs",
-            Source.JOB,
-            Unit.COUNT,
-            -1,
-            "For the scheduled-job workload: the number of extra job runs after the first run in each period."),
+            "duplicate-runs", Source.JOB, Unit.COUNT, -1, "For scheduled-job: the runs after each period's first run."),
     MISSED_PERIODS(
-            "missed-periods",
-            Source.JOB,
-            Unit.COUNT,
-            -1,
-            "For the scheduled-job workload: the number of periods without a completed run."),
+            "missed-periods", Source.JOB, Unit.COUNT, -1, "For scheduled-job: the periods without a completed run."),
     THROUGHPUT(
             "throughput",
             Source.RESPONSES,
             Unit.PER_SECOND,
             1,
-            "Successful responses per second after the warm-up, including late responses, up to the rate at which requests were due. A critical section counts once."),
+            "Successful responses per second, including late responses, up to the request rate."),
     FAILED(
             "failed",
             Source.OUTCOMES,
             Unit.PERCENT,
             -1,
-            "The percentage of due requests that failed without effect, were never sent, or succeeded after their deadline."),
-    UNKNOWN("unknown", Source.OUTCOMES, Unit.PERCENT, -1, "The percentage of due requests whose effect is unknown."),
+            "The percentage of requests that failed without effect, were never sent, or succeeded late."),
+    UNKNOWN("unknown", Source.OUTCOMES, Unit.PERCENT, -1, "The percentage of requests whose effect is unknown."),
     ANSWERED(
             "answered",
             Source.OUTCOMES,
             Unit.PERCENT,
             1,
-            "The percentage of due requests that succeeded within workload.timeout of the time at which they were due."),
-    MESSAGES(
-            "messages/op",
-            Source.TRAFFIC,
-            Unit.COUNT,
-            0,
-            "The number of messages between servers per completed operation. This cost is not visible to clients."),
+            "The percentage of requests that succeeded within workload.timeout of being due."),
+    MESSAGES("messages/op", Source.TRAFFIC, Unit.COUNT, 0, "The messages between servers per completed operation."),
     MAELSTROM_MESSAGES(
             "msgs-per-op",
             Source.TRAFFIC,
             Unit.COUNT,
             0,
-            "Maelstrom's count for servers: all messages that involve no client, including those to and from services, per invoked operation."),
+            "Maelstrom's count: the messages among servers and services per invoked operation."),
     OWNERSHIP_BALANCE(
             "balance.ownership",
             Source.RING,
             Unit.RATIO,
             -1,
-            "For a system with a hash ring: the largest fraction of the hash space that a server owns at the end,"
-                    + " divided by its fair share by weight (max/mean). 1x is perfectly balanced."),
+            "Max/mean of the hash space that a ring's servers own at the end."),
     KEY_BALANCE(
             "balance.keys",
             Source.RING,
             Unit.RATIO,
             -1,
-            "For a system with a hash ring: the largest number of stored keys or blocks that a server owns at the end, divided by its"
-                    + " fair share by weight (max/mean)."),
+            "Max/mean of the stored keys or blocks that a ring's servers own at the end."),
     REQUEST_BALANCE(
             "balance.requests",
             Source.RING,
             Unit.RATIO,
             -1,
-            "For a hash ring or a load balancer: the largest number of requests that a server received, divided by its fair share by"
-                    + " weight for the time that it was running (max/mean)."),
+            "Max/mean of the requests that servers received while running, in a ring or behind a load balancer."),
     MOVED_KEYS(
             "moved-keys",
             Source.RING,
             Unit.PERCENT,
             0,
-            "For a system with a hash ring: the percentage of stored replicas that got a new owner, summed over all membership changes."),
+            "The percentage of a ring's stored replicas that changed owner, summed over membership changes."),
     EVENT("leader-changed", Source.EVENTS, Unit.COUNT, 0, "The number of times that the system reported this event."),
     /** The percentage of failed runs. This metric is available only in comparisons. */
     FAILED_RUNS(

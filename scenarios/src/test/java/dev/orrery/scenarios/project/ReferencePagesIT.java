@@ -112,12 +112,10 @@ final class ReferencePagesIT {
 
     @Test
     void pageOfMetricsIsUpToDate() throws Exception {
-        String metrics = table(
-                List.of("metric", "definition", "rules"),
-                Measure.LIMITED.stream().map(ReferencePagesIT::metric));
+        String metrics =
+                table(List.of("metric", "definition"), Measure.LIMITED.stream().map(ReferencePagesIT::metric));
         String rules = MetricRules.all().stream()
-                .map(each -> "## %s\n\n%s\n\nIn a terminal: `orrery explain %s`.\n\n"
-                        .formatted(each.title(), each.markdown(), each.words().get(0)))
+                .map(each -> "## %s\n\n%s\n\n".formatted(each.title(), each.markdown()))
                 .collect(Collectors.joining());
         assertPage("metrics.md", Map.of("metrics", metrics, "rules", rules));
     }
@@ -222,13 +220,14 @@ final class ReferencePagesIT {
     }
 
     private static List<String> metric(Measure metric) {
-        String rules = MetricRules.all().stream()
+        String name = code(metric.example());
+        String linked = MetricRules.all().stream()
                 .filter(each -> each.words().contains(metric.example()))
-                .map(MetricRules::title)
-                .map(title -> "[%s](#%s)"
-                        .formatted(title, title.toLowerCase(Locale.ROOT).replace(' ', '-')))
-                .collect(Collectors.joining(", "));
-        return List.of(code(metric.example()), metric.description(), rules);
+                .map(each -> "[%s](#%s)"
+                        .formatted(name, each.title().toLowerCase(Locale.ROOT).replace(' ', '-')))
+                .findFirst()
+                .orElse(name);
+        return List.of(linked, metric.description());
     }
 
     private static String productSettings() throws IOException {

@@ -31,7 +31,12 @@ public record ProcessExit(NodeId node, long at, String reason) {
     /** Returns a hosted program's exit status, which is 128 plus the signal if a signal ended it; 0 for other processes. */
     @API(status = API.Status.INTERNAL)
     public int status() {
+        return statusIn(reason);
+    }
 
+    /** Returns the {@link #status} in a reason. */
+    @API(status = API.Status.INTERNAL)
+    public static int statusIn(String reason) {
         Matcher program = OF_A_PROGRAM.matcher(reason);
         return program.lookingAt() ? (int) Long.parseLong(program.group(1)) : 0;
     }

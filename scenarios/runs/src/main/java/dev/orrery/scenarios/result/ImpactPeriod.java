@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param outage the longest outage; null if there was none
  * @param recoveredAfter the time from {@code from} until the last failed or slow request ended; 0 if there was none, and null if unknown
  * @param parts the requests of each zone or operation, if their success rates or outages differ; empty in a sweep
- * @param zoneOutages the longest outage of each zone in {@code parts} that had any
+ * @param zoneOutages the longest outage of each zone that had any, with the keys of {@code parts}; empty in a sweep
  */
 public record ImpactPeriod(
         List<String> faults,

@@ -65,9 +65,9 @@ public record ImpactTable(String operation, List<ImpactPeriod> periods, Map<Stri
                             "  " + part,
                             RequestFigures.answered(counts),
                             "",
-                            period.zoneOutages().isEmpty()
-                                    ? ""
-                                    : text(period.zoneOutages().get(part)),
+                            period.zoneOutages().containsKey(part)
+                                    ? text(period.zoneOutages().get(part))
+                                    : "",
                             "")));
         }
 

@@ -131,9 +131,8 @@ final class FaultImpact {
         for (String zone :
                 setup.options.reports() ? setup.simulation().history().zones() : List.<String>of()) {
             for (Outage outage : metrics.inZone(zone).noticeableOutages()) {
-                periodOf(outage, periods, rest)
-                        .zoneOutages
-                        .compute(ZONE + zone, (same, known) -> longer(known, outage));
+                Map<String, Time> longest = periodOf(outage, periods, rest).zoneOutages;
+                longest.put(ZONE + zone, longer(longest.get(ZONE + zone), outage));
             }
         }
         List<ImpactPeriod> rows = new ArrayList<>(List.of(row(rest, true)));
@@ -231,7 +230,7 @@ final class FaultImpact {
     private ImpactPeriod row(Period period, boolean effective) {
         RequestLedger ledger = metrics.ledger().with(period.requests);
         Map<String, RequestCounts> parts = setup.options.reports() ? parts(period, ledger) : Map.of();
-        period.zoneOutages.keySet().removeIf(zone -> !parts.containsKey(zone));
+
         List<String> kinds = period.faults.stream()
                 .map(fault -> fault.planned().fault().kind())
                 .distinct()
