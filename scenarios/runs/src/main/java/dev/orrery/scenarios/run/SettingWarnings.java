@@ -171,17 +171,22 @@ final class SettingWarnings {
     }
 
     private static Optional<FaultWarning> understatedOutage(Scenario scenario, RequestMetrics requests) {
-        boolean countsRequests = scenario.workload().load() instanceof Load.Closed
+        boolean isUnderstated = scenario.workload().load() instanceof Load.Closed
                 && scenario.thresholds().stream()
-                        .map(Threshold::measure)
-                        .anyMatch(measure -> measure.isShare() || (measure.isLatency() && !measure.isLongest()));
-        return countsRequests
-                        && (!requests.noticeableOutages().isEmpty()
-                                || requests.ledger().due().stream().anyMatch(Request::missed))
+                        .filter(limit -> limit.measure().isShare()
+                                || (limit.measure().isLatency()
+                                        && !limit.measure().isLongest()))
+                        .anyMatch(limit -> hasTroubleAfter(limit.part().from(), requests));
+        return isUnderstated
                 ? Optional.of(
                         FaultWarning.ofSetting(
                                 "workload.think",
                                 "with 'think', clients send nothing while they wait, so percentages and percentiles understate an outage: use 'rate', or a threshold on 'unavailable'"))
                 : Optional.empty();
+    }
+
+    private static boolean hasTroubleAfter(long time, RequestMetrics requests) {
+        return requests.noticeableOutages().stream().anyMatch(outage -> outage.to() > time)
+                || requests.ledger().due().stream().anyMatch(request -> request.missed() && request.endedAt() > time);
     }
 }

@@ -118,6 +118,8 @@ final class FaultImpactTest {
         String closed =
                 "system: raft-kv\nworkload: {name: register, clients: 1, think: 100ms}\nthresholds: {answered: '> 50%'}\n";
         assertEquals(List.of(), warnings(run(closed)));
+        String later = closed.replace("'> 50%'", "{limit: '> 50%', from: 4s}");
+        assertEquals(List.of(), warnings(run(later + "faults: [{pause: all, at: 1s, for: 1s}]")));
         assertEquals(List.of("workload.think"), warnings(run(closed + "faults: [{pause: all, at: 2s, for: 2s}]")));
     }
 

@@ -79,6 +79,18 @@ class NoticeableOutagesTest {
     }
 
     @Test
+    void recoveryIsUnknownIfTheLoadEndsFirst() throws IOException {
+        List<Outage> outages = outagesOf("""
+            name: early
+            system: raft-kv
+            duration: 6s
+            workload: {name: register, clients: 1, think: 3s, timeout: 1s}
+            faults: [{pause: all, at: 2s, for: 3s}]
+            """);
+        assertTrue(outages.get(0).end().endsWith("unknown"), outages::toString);
+    }
+
+    @Test
     void firstElectionAndUsualLatencyAreNotOutages() throws IOException {
         assertEquals(List.of(), outages(""));
     }
