@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,12 +57,7 @@ public final class Tally {
     /** The scenario and the options that run a seed, for the report of a merged sweep; empty if unknown. */
     List<String> arguments = List.of();
 
-    private long passed;
-    private long shown;
-    private long events;
-    private long virtualNanos;
-    private OperationCounts operations = new OperationCounts(0, 0, 0, 0);
-    private RequestCounts requests = RequestCounts.NONE;
+    private Sums sums = new Sums(0, 0, 0, 0, new OperationCounts(0, 0, 0, 0), RequestCounts.NONE);
 
     /**
      * The number of times that a goal was reached.
@@ -129,7 +123,13 @@ public final class Tally {
         }
         for (CheckVerdict check : result.checks()) {
             if (check.verdict() != Verdict.INCONCLUSIVE) {
-                addExercise(check.name(), Objects.requireNonNullElse(check.notExercised(), EXERCISED));
+                // A check that only counts violations has one run's counts in its own reason.
+                String reason = check.notExercised();
+                addExercise(
+                        check.name(),
+                        reason == null
+                                ? EXERCISED
+                                : result.details().notGuaranteed().getOrDefault(check.name(), reason));
             }
         }
         for (RunResult.Goal goal : result.goals()) {
@@ -196,17 +196,18 @@ public final class Tally {
     }
 
     /** Adds sums over other runs. */
-    void add(Sums sums) {
-        passed += sums.passed();
-        shown += sums.shown();
-        events += sums.events();
-        requests = requests.plus(sums.requests());
-        virtualNanos += sums.virtualNanos();
-        operations = new OperationCounts(
-                operations.ok() + sums.operations().ok(),
-                operations.fail() + sums.operations().fail(),
-                operations.info() + sums.operations().info(),
-                operations.open() + sums.operations().open());
+    void add(Sums more) {
+        sums = new Sums(
+                sums.passed + more.passed,
+                sums.shown + more.shown,
+                sums.events + more.events,
+                sums.virtualNanos + more.virtualNanos,
+                new OperationCounts(
+                        sums.operations.ok() + more.operations.ok(),
+                        sums.operations.fail() + more.operations.fail(),
+                        sums.operations.info() + more.operations.info(),
+                        sums.operations.open() + more.operations.open()),
+                sums.requests.plus(more.requests));
     }
 
     /** Adds the occurrences of a goal in other runs. */
@@ -221,19 +222,18 @@ public final class Tally {
 
     /** Prepares the reports, which a merge writes without the scenario: keeps the command of a run, and hides private values in messages. */
     public void prepareReports(Reproduction run, Redaction redaction) {
-        arguments =
-                Stream.concat(Stream.of(run.scenario()), run.options().stream()).toList();
+        arguments = run.arguments();
         failures.redact(redaction);
         doubts.redact(redaction);
     }
 
     /** Returns the sums over all runs. */
     public Sums sums() {
-        return new Sums(passed, shown, events, virtualNanos, operations, requests);
+        return sums;
     }
 
     /** Returns the number of runs. */
     long runs() {
-        return passed + failures.runs() + doubts.runs();
+        return sums.passed + failures.runs() + doubts.runs();
     }
 }
