@@ -8,10 +8,8 @@ import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,10 +70,7 @@ public final class ConfigurationFiles {
     }
 
     private static Optional<Mapping> root(String scenario, Overrides set) {
-        try (InputStream in = new ByteArrayInputStream(scenario.getBytes(StandardCharsets.UTF_8))) {
-            return YamlReader.read("", in, set).root() instanceof Mapping root ? Optional.of(root) : Optional.empty();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        byte[] bytes = scenario.getBytes(StandardCharsets.UTF_8);
+        return YamlReader.read("", bytes, set).root() instanceof Mapping root ? Optional.of(root) : Optional.empty();
     }
 }

@@ -22,10 +22,8 @@ import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.run.Subject;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -174,12 +172,7 @@ public final class ScenarioText {
     }
 
     private ScenarioReader.Reading reading(String name, byte[] content, Overrides overrides) {
-        try {
-            return ScenarioReader.read(
-                    name, new ByteArrayInputStream(content), overrides, Catalog.onClassPath(), directory);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        return ScenarioReader.read(name, content, overrides, Catalog.onClassPath(), directory);
     }
 
     private static Path project(Path file, Path recorded) {

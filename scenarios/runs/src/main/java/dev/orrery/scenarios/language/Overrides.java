@@ -237,7 +237,7 @@ public record Overrides(List<String> arguments) {
                         "the key " + Problem.quoted(key.text()) + " does not exist, so it cannot be removed",
                         Suggestion.nearest(key.text(), keys));
             }
-            return new Mapping(entries, mapping.line(), mapping.column(), mapping.length());
+            return mapping.mappingHere(entries);
         }
 
         /** Returns whether a key is another name for the value that is set: for the cluster's size, or for a metric. */
@@ -268,7 +268,7 @@ public record Overrides(List<String> arguments) {
                         + (size == 1 ? " element" : " elements") + ", indexed from 0";
                 report(depth, list + (isLast ? "; use index " + size + " to append one" : ""), Optional.empty());
             }
-            return new Sequence(items, sequence.line(), sequence.column(), sequence.length());
+            return sequence.listHere(items);
         }
 
         /** Returns the new value, inside new mappings for the keys from a depth on. */
@@ -276,7 +276,7 @@ public record Overrides(List<String> arguments) {
             YamlNode node = value == null ? path.get(path.size() - 1) : value;
             for (int i = path.size() - 1; i >= depth; i--) {
                 Scalar key = path.get(i);
-                node = new Mapping(List.of(new Entry(key, node)), key.line(), key.column(), key.length());
+                node = key.mappingHere(List.of(new Entry(key, node)));
             }
             return node;
         }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language;
 
+import dev.orrery.sim.check.Counted;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -72,7 +73,7 @@ public record ProblemReport(List<SourceText> sources, List<Problem> problems) {
     }
 
     private static String count(long number, String what) {
-        return number == 0 ? "" : number + " " + what + (number == 1 ? "" : "s");
+        return number == 0 ? "" : Counted.of(number, what);
     }
 
     private static void append(StringBuilder report, Problem problem, Excerpt excerpt) {

@@ -58,11 +58,9 @@ public final class ShortForms {
             if (!replaces && (options.find(name) != null || entries.containsKey(name))) {
                 name = key.text();
             }
-            entries.put(
-                    name,
-                    new Entry(new Scalar(name, key.plain(), key.line(), key.column(), key.length()), entry.value()));
+            entries.put(name, new Entry(key.scalarHere(name), entry.value()));
         }
-        return new Mapping(List.copyOf(entries.values()), options.line(), options.column(), options.length());
+        return options.mappingHere(List.copyOf(entries.values()));
     }
 
     private static YamlNode expand(String path, YamlNode node, boolean replaces) {
@@ -75,14 +73,14 @@ public final class ShortForms {
                             ? new Entry(entry.key(), withStandardNames(options, name.text(), replaces))
                             : entry)
                     .toList();
-            return new Mapping(entries, node.line(), node.column(), node.length());
+            return node.mappingHere(entries);
         }
         if (node instanceof Mapping mapping && (path.isEmpty() || path.equals(".workload"))) {
             List<Entry> entries = mapping.entries().stream()
                     .map(entry -> new Entry(
                             entry.key(), expand(path + "." + entry.key().text(), entry.value(), replaces)))
                     .toList();
-            return new Mapping(entries, node.line(), node.column(), node.length());
+            return node.mappingHere(entries);
         }
         if (!(node instanceof Scalar word) || word.text().isEmpty()) {
             return node;
@@ -102,7 +100,7 @@ public final class ShortForms {
 
     /** Returns a mapping with one entry, at the position of its value. */
     public static Mapping under(String key, YamlNode value) {
-        Scalar name = new Scalar(key, true, value.line(), value.column(), value.length());
-        return new Mapping(List.of(new Entry(name, value)), value.line(), value.column(), value.length());
+        Scalar name = value.scalarHere(key);
+        return value.mappingHere(List.of(new Entry(name, value)));
     }
 }

@@ -15,6 +15,21 @@ public sealed interface YamlNode {
     /** Returns the number of code points that the node covers in its first line, at least 1. */
     int length();
 
+    /** Returns a plain string at this node's position. */
+    default Scalar scalarHere(String text) {
+        return new Scalar(text, true, line(), column(), length());
+    }
+
+    /** Returns a list at this node's position. */
+    default Sequence listHere(List<YamlNode> items) {
+        return new Sequence(items, line(), column(), length());
+    }
+
+    /** Returns a mapping at this node's position. */
+    default Mapping mappingHere(List<Entry> entries) {
+        return new Mapping(entries, line(), column(), length());
+    }
+
     /** Returns the node under a path of keys; null if there is none. */
     default @Nullable YamlNode at(String... path) {
         YamlNode node = this;

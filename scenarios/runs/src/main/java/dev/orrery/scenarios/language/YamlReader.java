@@ -2,8 +2,6 @@ package dev.orrery.scenarios.language;
 
 import dev.orrery.scenarios.input.NotTextException;
 import dev.orrery.scenarios.input.TextDecoder;
-import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +32,11 @@ public final class YamlReader {
     }
 
     /**
-     * Reads a stream to its end, or until the file is too large.
+     * Reads a file's content.
      *
      * @param name the name of the file in reports
-     * @throws IOException if reading the stream fails
      */
-    public static Reading read(String name, InputStream stream) throws IOException {
-        byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+    public static Reading read(String name, byte[] bytes) {
         Problems problems = new Problems(name);
         if (bytes.length > MAX_BYTES) {
             problems.add(ProblemCode.TOO_LARGE, 1, 1, 1, "the file is larger than 1 MiB");
@@ -55,9 +51,9 @@ public final class YamlReader {
         return new Reading(source, root, problems.sorted());
     }
 
-    /** Reads a stream, as {@link #read(String, InputStream)} does, and sets some of its values. */
-    public static Reading read(String name, InputStream stream, Overrides overrides) throws IOException {
-        Reading file = read(name, stream);
+    /** Reads a file's content, and sets some of its values. */
+    public static Reading read(String name, byte[] bytes, Overrides overrides) {
+        Reading file = read(name, bytes);
         if (file.root() == null) {
             return file;
         }

@@ -21,18 +21,11 @@ final class ZonedNodes {
         if (zones.isEmpty() || !(value instanceof Scalar count) || !count.text().matches("[0-9]+")) {
             return Optional.empty();
         }
-        Function<String, Scalar> here = text -> new Scalar(text, true, count.line(), count.column(), count.length());
+        Function<String, Scalar> here = text -> count.scalarHere(text);
         List<YamlNode> distinct =
                 zones.stream().map(Scalar::text).distinct().<YamlNode>map(here).toList();
-        return Optional.of(new Mapping(
-                List.of(
-                        new Entry(here.apply("count"), count),
-                        new Entry(
-                                here.apply("zones"),
-                                new Sequence(distinct, count.line(), count.column(), count.length()))),
-                count.line(),
-                count.column(),
-                count.length()));
+        return Optional.of(count.mappingHere(List.of(
+                new Entry(here.apply("count"), count), new Entry(here.apply("zones"), count.listHere(distinct)))));
     }
 
     /** Returns the zones in any form of the nodes, in order. */

@@ -12,7 +12,6 @@ import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.scenarios.language.YamlReader.Reading;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -365,6 +364,6 @@ final class YamlReaderTest {
     }
 
     private static Reading read(byte[] bytes) throws IOException {
-        return YamlReader.read("x.yaml", new ByteArrayInputStream(bytes));
+        return YamlReader.read("x.yaml", bytes);
     }
 }

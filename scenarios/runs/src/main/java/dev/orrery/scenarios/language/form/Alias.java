@@ -5,7 +5,6 @@ import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
-import dev.orrery.scenarios.language.YamlNode.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,13 +47,13 @@ public record Alias(String name, String key, @Nullable String inner, boolean isI
         Scalar at = written.key();
         YamlNode value = written.value();
         if (isItem && value instanceof Scalar) {
-            value = new Sequence(List.of(value), value.line(), value.column(), value.length());
+            value = value.listHere(List.of(value));
         }
         if (inner == null) {
             add(entries, index, key, at, value, scope);
         } else {
             if (indexOf(entries, key) < 0) {
-                add(entries, index, key, at, new Mapping(List.of(), at.line(), at.column(), at.length()), scope);
+                add(entries, index, key, at, at.mappingHere(List.of()), scope);
             }
             int outer = indexOf(entries, key);
             YamlNode whole = entries.get(outer).value();
@@ -65,15 +64,15 @@ public record Alias(String name, String key, @Nullable String inner, boolean isI
             if (whole instanceof Mapping nested) {
                 List<Entry> innerEntries = new ArrayList<>(nested.entries());
                 add(innerEntries, innerEntries.size(), inner, at, value, scope);
-                entries.set(outer, new Entry(entries.get(outer).key(), with(nested, innerEntries)));
+                entries.set(outer, new Entry(entries.get(outer).key(), nested.mappingHere(innerEntries)));
             }
         }
-        return with(mapping, entries);
+        return mapping.mappingHere(entries);
     }
 
     private void add(List<Entry> entries, int index, String standard, Scalar at, YamlNode value, Scope scope) {
         if (indexOf(entries, standard) < 0) {
-            entries.add(index, new Entry(new Scalar(standard, true, at.line(), at.column(), at.length()), value));
+            entries.add(index, new Entry(at.scalarHere(standard), value));
         } else {
             scope.problem(
                     ProblemCode.DUPLICATE_KEY,
@@ -89,9 +88,5 @@ public record Alias(String name, String key, @Nullable String inner, boolean isI
             }
         }
         return -1;
-    }
-
-    private static Mapping with(Mapping mapping, List<Entry> entries) {
-        return new Mapping(entries, mapping.line(), mapping.column(), mapping.length());
     }
 }

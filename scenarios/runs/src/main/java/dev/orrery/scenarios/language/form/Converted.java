@@ -1,17 +1,19 @@
 package dev.orrery.scenarios.language.form;
 
 import dev.orrery.scenarios.language.YamlNode;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another spelling of a value, which is read but never written.
+ * A value that has the form of another type.
  *
  * @param spelling the form in the file
  * @param meaning converts what was read
+ * @param written converts a value back
  */
-public record Converted<S, T>(Form<S> spelling, Function<S, T> meaning) implements Form<T> {
+public record Converted<S, T>(Form<S> spelling, Function<S, T> meaning, Function<T, S> written) implements Form<T> {
     @Override
     public String expected() {
         return spelling.expected();
@@ -25,11 +27,16 @@ public record Converted<S, T>(Form<S> spelling, Function<S, T> meaning) implemen
 
     @Override
     public String write(T value) {
-        throw new IllegalStateException("a value is written in its standard form");
+        return spelling.write(written.apply(value));
     }
 
     @Override
     public Map<String, Object> schema(Definitions definitions) {
         return spelling.schema(definitions);
+    }
+
+    @Override
+    public List<Shape<?>> shapes() {
+        return spelling.shapes();
     }
 }

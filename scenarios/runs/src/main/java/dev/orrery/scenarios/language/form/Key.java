@@ -24,6 +24,7 @@ public final class Key<R, T> {
     /** The parsed default, from its first use on. It is immutable, so threads may race to set it. */
     private @Nullable YamlNode defaultNode;
 
+    private @Nullable T omitted;
     private String defaultDescription = "";
     private List<String> examples = List.of();
     private String exampleSiblings = "";
@@ -76,6 +77,12 @@ public final class Key<R, T> {
     public Key<R, T> defaultDescription(String words) {
         defaultDescription = words;
         return this;
+    }
+
+    /** Sets a default that the documentation describes in words, such as 0 for "unlimited". The key's form need not accept it. */
+    public Key<R, T> whenOmitted(T value, String words) {
+        omitted = value;
+        return defaultDescription(words);
     }
 
     /** Sets two or more example values, each in one line of YAML. The first two have different effects on a run. */
@@ -148,7 +155,7 @@ public final class Key<R, T> {
     @Nullable
     T readDefault(Scope scope) {
         if (defaultValue == null) {
-            return null;
+            return omitted;
         }
         YamlNode node = defaultNode;
         if (node == null) {

@@ -57,8 +57,7 @@ public record ListForm<T>(String expected, Form<T> item, int least, boolean dist
         return acceptsOneItem()
                         && entry.value() instanceof YamlNode.Scalar one
                         && !List.of("", "~", "null").contains(one.text())
-                ? new YamlNode.Entry(
-                        entry.key(), new YamlNode.Sequence(List.of(one), one.line(), one.column(), one.length()))
+                ? new YamlNode.Entry(entry.key(), one.listHere(List.of(one)))
                 : entry;
     }
 

@@ -86,7 +86,7 @@ final class LongForm {
     }
 
     private static Sequence listOf(Scalar item) {
-        return new Sequence(List.of(item), item.line(), item.column(), item.length());
+        return item.listHere(List.of(item));
     }
 
     private static String flow(YamlNode node) {

@@ -15,11 +15,7 @@ public record OneOrList<T>(ListForm<T> list) implements Form<List<T>> {
 
     @Override
     public @Nullable List<T> read(YamlNode node, Scope scope) {
-        return list.read(
-                node instanceof YamlNode.Scalar
-                        ? new YamlNode.Sequence(List.of(node), node.line(), node.column(), node.length())
-                        : node,
-                scope);
+        return list.read(node instanceof YamlNode.Scalar ? node.listHere(List.of(node)) : node, scope);
     }
 
     @Override

@@ -264,7 +264,7 @@ public final class Shape<R> implements Form<R> {
         }
         if (rest != null && !others.isEmpty()) {
             YamlNode.Scalar first = others.get(0).key();
-            YamlNode all = new YamlNode.Mapping(others, first.line(), first.column(), first.length());
+            YamlNode all = first.mappingHere(others);
             values.wrote(rest, new YamlNode.Entry(first, all));
         }
         return good;

@@ -39,8 +39,7 @@ public final class Values {
 
     /** Returns whether the mapping contains this key, with a valid value or not. */
     boolean contains(String key) {
-        return mapping instanceof YamlNode.Mapping whole
-                && whole.entries().stream().anyMatch(entry -> entry.key().text().equals(key));
+        return mapping.at(key) != null;
     }
 
     boolean isLeftEmpty(Key<?, ?> key) {

@@ -32,14 +32,7 @@ final class CheckForm implements Form<String> {
     }
 
     private static YamlNode withCurrentName(YamlNode node) {
-        return node instanceof YamlNode.Scalar name
-                ? new YamlNode.Scalar(
-                        ReleasedNames.CHECKS.current(name.text()),
-                        name.plain(),
-                        name.line(),
-                        name.column(),
-                        name.length())
-                : node;
+        return node instanceof YamlNode.Scalar name ? name.scalarHere(ReleasedNames.CHECKS.current(name.text())) : node;
     }
 
     private static @Nullable String whyNotApplicable(StandingCheck check, Scope scope) {

@@ -53,10 +53,10 @@ final class CpuKeys {
                             "a mapping of operations or message types to service times",
                             new Vocabulary("message", ProblemCode.UNKNOWN_OPERATION, scope -> Optional.empty()),
                             DistributionKeys.FORM),
-                    cpu -> cpu.kinds().isEmpty() ? null : cpu.kinds(),
+                    CpuConfig::kinds,
                     "Service times for specific operations, such as read, or message types, such as AppendEntries."
                             + " Use the names that appear in the results.")
-            .defaultDescription("service-time applies to all messages")
+            .whenOmitted(Map.of(), "service-time applies to all messages")
             .examples("{write: 5ms}", "{AppendEntries: 20us, read: 1ms..2ms}");
 
     private static final Key<CpuConfig, Integer> QUEUE = Key.<CpuConfig, Integer>of(
@@ -85,15 +85,12 @@ final class CpuKeys {
                 .key(QUEUE)
                 .rule(CpuKeys::checkKinds)
                 .rule(CpuKeys::checkTimes)
-                .make(values -> {
-                    Map<String, Distribution> kinds = values.find(KINDS);
-                    return new CpuConfig(
-                            values.get(CORES),
-                            values.get(SERVICE_TIME),
-                            values.get(PER_KILOBYTE),
-                            kinds == null ? Map.of() : kinds,
-                            values.get(QUEUE));
-                });
+                .make(values -> new CpuConfig(
+                        values.get(CORES),
+                        values.get(SERVICE_TIME),
+                        values.get(PER_KILOBYTE),
+                        values.get(KINDS),
+                        values.get(QUEUE)));
     }
 
     /** Operations are in lower case and known; types of messages begin with a capital letter, and are known only after a run. */

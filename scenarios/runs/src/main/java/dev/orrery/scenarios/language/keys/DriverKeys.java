@@ -61,18 +61,18 @@ public final class DriverKeys {
     private static final Key<Retry, Integer> RETRY_ATTEMPTS = Key.<Retry, Integer>of(
                     "max-attempts",
                     Scalars.count(1, MAX_ATTEMPTS),
-                    retry -> retry.maxAttempts() == 0 ? null : retry.maxAttempts(),
+                    Retry::maxAttempts,
                     "The maximum number of attempts per operation, including the first. A redirect to the leader"
                             + " does not count as an attempt.")
-            .defaultDescription("unlimited, until the operation's timeout")
+            .whenOmitted(0, "unlimited, until the operation's timeout")
             .examples("1", "3");
 
     private static final Key<Retry, Long> INITIAL_BACKOFF = Key.<Retry, Long>of(
                     "initial-backoff",
                     Scalars.DURATION,
-                    retry -> retry.initialBackoffNanos() == 0 ? null : retry.initialBackoffNanos(),
+                    Retry::initialBackoffNanos,
                     "The delay before the first retry. It grows exponentially with each further retry.")
-            .defaultDescription("no delay after a timeout, and a short delay after an error")
+            .whenOmitted(0L, "no delay after a timeout, and a short delay after an error")
             .examples("10ms", "100ms");
 
     private static final Key<Retry, Long> MAX_BACKOFF = Key.<Retry, Long>of(
@@ -117,17 +117,13 @@ public final class DriverKeys {
             .key(JITTER)
             .key(BUDGET)
             .rule(DriverKeys::checkBackoff)
-            .make(values -> {
-                Integer attempts = values.find(RETRY_ATTEMPTS);
-                Long initial = values.find(INITIAL_BACKOFF);
-                return new Retry(
-                        attempts == null ? 0 : attempts,
-                        initial == null ? 0 : initial,
-                        values.get(MAX_BACKOFF),
-                        values.get(MULTIPLIER),
-                        values.get(JITTER),
-                        values.find(BUDGET));
-            });
+            .make(values -> new Retry(
+                    values.get(RETRY_ATTEMPTS),
+                    values.get(INITIAL_BACKOFF),
+                    values.get(MAX_BACKOFF),
+                    values.get(MULTIPLIER),
+                    values.get(JITTER),
+                    values.find(BUDGET)));
 
     private static final Key<Hedging, Long> HEDGING_DELAY = Key.<Hedging, Long>of(
                     "delay",
@@ -193,27 +189,24 @@ public final class DriverKeys {
     private static final Key<DriverConfig, Long> ATTEMPT_TIMEOUT = Key.<DriverConfig, Long>of(
                     "attempt-timeout",
                     Scalars.DURATION,
-                    driver -> driver.attemptTimeoutNanos() == 0 ? null : driver.attemptTimeoutNanos(),
+                    DriverConfig::attemptTimeoutNanos,
                     "The time to wait for a response before retrying a request. `workload.timeout` limits the whole"
                             + " operation.")
-            .defaultDescription("the system's client-retry option")
+            .whenOmitted(0L, "the system's client-retry option")
             .examples("5ms", "50ms");
 
     private static final Key<DriverConfig, Integer> MAX_POOL_SIZE = Key.<DriverConfig, Integer>of(
                     "max-pool-size",
                     Scalars.count(1, Load.MAX_CLIENTS),
-                    driver -> driver.maxPoolSize() == 0 ? null : driver.maxPoolSize(),
+                    DriverConfig::maxPoolSize,
                     "The size of the connection pool that the clients in a zone share, like the threads of a"
                             + " process. A client waits if no connection is free.")
-            .defaultDescription("one connection per client")
+            .whenOmitted(0, "one connection per client")
             .examples("1", "5");
 
     private static final Key<DriverConfig, Retry> RETRY = Key.<DriverConfig, Retry>of(
-                    "retry",
-                    RETRY_SHAPE,
-                    driver -> driver.retry().equals(Retry.UNLIMITED) ? null : driver.retry(),
-                    "Retry limits and backoff.")
-            .defaultDescription("unlimited, until the operation's timeout")
+                    "retry", RETRY_SHAPE, DriverConfig::retry, "Retry limits and backoff.")
+            .whenOmitted(Retry.UNLIMITED, "unlimited, until the operation's timeout")
             .examples("{max-attempts: 1}", "{initial-backoff: 50ms, max-backoff: 1s, budget: 20%}");
 
     private static final Key<DriverConfig, Hedging> HEDGING = Key.<DriverConfig, Hedging>of(
@@ -238,21 +231,21 @@ public final class DriverKeys {
     private static final Key<DriverConfig, Long> CACHE = Key.<DriverConfig, Long>of(
                     "cache",
                     Scalars.DURATION,
-                    driver -> driver.cacheNanos() == 0 ? null : driver.cacheNanos(),
+                    DriverConfig::cacheNanos,
                     "The time for which a client serves reads from its local cache instead of sending them to the"
                             + " servers. Restarting the client clears its cache. Cached reads can be stale, which"
                             + " the history checks detect.")
-            .defaultDescription("no cache")
+            .whenOmitted(0L, "no cache")
             .examples("100ms", "10s");
 
     private static final Key<DriverConfig, Long> KEEPALIVE_TIMEOUT = Key.<DriverConfig, Long>of(
                     "keepalive-timeout",
                     Scalars.DURATION,
-                    driver -> driver.keepaliveNanos() == 0 ? null : driver.keepaliveNanos(),
+                    DriverConfig::keepaliveNanos,
                     "The time for which a client keeps using an unresponsive server. The connection still looks"
                             + " alive, because a machine that loses power does not close its connections. Many"
                             + " libraries rely on the operating system, which gives up after about 15 minutes.")
-            .defaultDescription("until one request has timed out")
+            .whenOmitted(0L, "until one request has timed out")
             .examples("100ms", "15m")
             .exampleFrame(
                     "workload: {name: register, clients: 2, rate: 100/s, driver: {…}}\nfaults: [{kill: {target: {role: leader}}, at: 1s}]");
@@ -270,30 +263,23 @@ public final class DriverKeys {
             .key(CACHE)
             .key(KEEPALIVE_TIMEOUT)
             .rule(DriverKeys::checkSystem)
-            .make(values -> {
-                Long timeout = values.find(ATTEMPT_TIMEOUT);
-                Integer pool = values.find(MAX_POOL_SIZE);
-                Retry retry = values.find(RETRY);
-                Long cache = values.find(CACHE);
-                Long keepalive = values.find(KEEPALIVE_TIMEOUT);
-                return new DriverConfig(
-                        values.find(LOAD_BALANCING),
-                        timeout == null ? 0 : timeout,
-                        pool == null ? 0 : pool,
-                        retry == null ? Retry.UNLIMITED : retry,
-                        values.find(HEDGING),
-                        values.find(CIRCUIT_BREAKER),
-                        cache == null ? 0 : cache,
-                        keepalive == null ? 0 : keepalive);
-            });
+            .make(values -> new DriverConfig(
+                    values.find(LOAD_BALANCING),
+                    values.get(ATTEMPT_TIMEOUT),
+                    values.get(MAX_POOL_SIZE),
+                    values.get(RETRY),
+                    values.find(HEDGING),
+                    values.find(CIRCUIT_BREAKER),
+                    values.get(CACHE),
+                    values.get(KEEPALIVE_TIMEOUT)));
 
     /** The key of the whole section. */
     static final Key<WorkloadSpec, DriverConfig> DRIVER = Key.<WorkloadSpec, DriverConfig>of(
                     "driver",
                     SHAPE,
-                    workload -> workload.driver().equals(DriverConfig.DEFAULT) ? null : workload.driver(),
+                    WorkloadSpec::driver,
                     "The behaviour of the client library: server selection, timeouts and retries.")
-            .defaultDescription("the system's own client, which retries until the operation's timeout")
+            .whenOmitted(DriverConfig.DEFAULT, "the system's own client, which retries until the operation's timeout")
             .examples("{attempt-timeout: 5ms}", "{load-balancing: round-robin, retry: {budget: 20%}}")
             .exampleSiblings("name: register");
 
@@ -310,11 +296,6 @@ public final class DriverKeys {
                         .filter(key -> key != KEEPALIVE_TIMEOUT || features.contains(DriverFeature.LEADER))
                         .map(Key::name)
                         .toList();
-    }
-
-    static DriverConfig driver(Values values) {
-        DriverConfig driver = values.find(DRIVER);
-        return driver == null ? DriverConfig.DEFAULT : driver;
     }
 
     private static Probability budget(String text) {

@@ -73,11 +73,8 @@ public final class FaultKeys {
             .exampleSiblings("period: 700ms");
 
     private static final Key<Every, Long> TIMES = Key.<Every, Long>of(
-                    "times",
-                    Scalars.number(1, 1_000_000_000),
-                    every -> every.times() == Every.WITHOUT_END ? null : every.times(),
-                    "The maximum number of occurrences.")
-            .defaultDescription("unlimited")
+                    "times", Scalars.number(1, 1_000_000_000), Every::times, "The maximum number of occurrences.")
+            .whenOmitted(Every.WITHOUT_END, "unlimited")
             .examples("1", "2")
             .exampleSiblings("period: 700ms");
 
@@ -93,9 +90,7 @@ public final class FaultKeys {
             .make(values -> {
                 DurationRange period = values.get(PERIOD);
                 Long first = values.find(FIRST);
-                Long times = values.find(TIMES);
-                return new Every(
-                        period, first == null ? period.max() : first, times == null ? Every.WITHOUT_END : times);
+                return new Every(period, first == null ? period.max() : first, values.get(TIMES));
             });
 
     private static final Form<Every> PERIOD_ALONE = new TextForm<>(

@@ -273,10 +273,7 @@ final class LinkFaultKeys {
                                 "'direction' has an effect only with a 'target'");
                     }
                 })
-                .of(values -> {
-                    Target whose = values.find(target);
-                    return action.apply(values, new Links(values.get(direction), values.get(peers)))
-                            .on(whose == null ? Target.all() : whose);
-                });
+                .of(values -> action.apply(values, new Links(values.get(direction), values.get(peers)))
+                        .on(values.get(target)));
     }
 }

@@ -160,11 +160,11 @@ final class LoadKeys {
     static final Key<WorkloadSpec, List<OperationId>> ONLY = Key.<WorkloadSpec, List<OperationId>>of(
                     "only",
                     new ListForm<>("a list of operations, such as [c1/1, c2/3]", OPERATION, 1, true),
-                    workload -> workload.only().isEmpty() ? null : workload.only(),
+                    WorkloadSpec::only,
                     "The operations to invoke, each identified by its client and sequence number. All other"
                             + " operations are skipped, without changing the remaining ones. `orrery shrink` writes"
                             + " this key.")
-            .defaultDescription("all are invoked")
+            .whenOmitted(List.of(), "all are invoked")
             .examples("[c1/1, c2/1]", "[c1/1, c1/2, c2/4]")
             .exampleSiblings("name: register");
 
@@ -245,11 +245,6 @@ final class LoadKeys {
         Load load = workload.load();
         boolean isDefault = workload.canBeElastic() ? load.isElastic() : load.clients() == Load.DEFAULT_CLIENTS;
         return isDefault ? null : load.clients();
-    }
-
-    static List<OperationId> only(Values values) {
-        List<OperationId> only = values.find(ONLY);
-        return only == null ? List.of() : only;
     }
 
     private static void checkTurns(Values values, Scope scope) {

@@ -3,9 +3,9 @@ package dev.orrery.scenarios.language.keys;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.ByKind;
 import dev.orrery.scenarios.language.form.Choice;
+import dev.orrery.scenarios.language.form.Converted;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.Key;
-import dev.orrery.scenarios.language.form.OptionalForm;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.sim.fault.Budget;
 import dev.orrery.sim.fault.Nemesis;
@@ -14,7 +14,6 @@ import dev.orrery.sim.random.Probability;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Keys of the generator of random faults: {@code nemesis: {profile: partitions, intensity: 30%}}. */
 final class NemesisKeys {
@@ -41,15 +40,15 @@ final class NemesisKeys {
 
     private static final Key<Budget, Integer> DAMAGED = budget(
                     "damaged",
-                    budget -> budget.damaged() == A_MINORITY ? null : budget.damaged(),
+                    Budget::damaged,
                     "The maximum number of servers whose durable data is corrupted, including wiped servers.")
-            .defaultDescription("a minority");
+            .whenOmitted(A_MINORITY, "a minority");
 
     private static final Key<Budget, Integer> LOST = budget(
                     "lost",
-                    budget -> budget.lost() == A_MINORITY ? null : budget.lost(),
+                    Budget::lost,
                     "The maximum number of servers that are permanently down, including corrupted servers.")
-            .defaultDescription("a minority");
+            .whenOmitted(A_MINORITY, "a minority");
 
     private static final Shape<Budget> BUDGET = Shape.<Budget>of(
                     "budget",
@@ -59,8 +58,7 @@ final class NemesisKeys {
             .key(WIPED)
             .key(DAMAGED)
             .key(LOST)
-            .make(values ->
-                    new Budget(values.get(WIPED), orMinority(values.find(DAMAGED)), orMinority(values.find(LOST))));
+            .make(values -> new Budget(values.get(WIPED), values.get(DAMAGED), values.get(LOST)));
 
     private static final Key<Nemesis, Profile> PROFILE = Key.<Nemesis, Profile>of(
                     "profile", Scalars.choice("profile", PROFILES), Nemesis::profile, "The fault types to choose from.")
@@ -114,7 +112,8 @@ final class NemesisKeys {
 
     private static final Form<Optional<Nemesis>> SHORT = shortForm();
 
-    private static final Form<Optional<Nemesis>> OF_MAPPING = new OptionalForm<>(LONG);
+    private static final Form<Optional<Nemesis>> OF_MAPPING =
+            new Converted<>(LONG, Optional::of, Optional::orElseThrow);
 
     /** The form of {@code nemesis}. */
     static final Form<Optional<Nemesis>> FORM = new ByKind<>(
@@ -128,10 +127,6 @@ final class NemesisKeys {
     private static Key<Budget, Integer> budget(String name, Key.Getter<Budget, Integer> getter, String description) {
         return Key.<Budget, Integer>of(name, Scalars.count(0, 10_000), getter, description)
                 .examples("0", "2");
-    }
-
-    private static int orMinority(@Nullable Integer number) {
-        return number == null ? A_MINORITY : number;
     }
 
     private static boolean isUsual(Nemesis nemesis) {

@@ -90,9 +90,9 @@ public final class PlannedOperationKeys {
     static final Key<WorkloadSpec, List<PlannedOperation>> OPERATIONS = Key.<WorkloadSpec, List<PlannedOperation>>of(
                     "operations",
                     new ListForm<>("a list of operations, each with a client and a time", shape(), 1, false),
-                    workload -> workload.planned().isEmpty() ? null : workload.planned(),
+                    WorkloadSpec::planned,
                     "Operations that clients invoke at given times, in addition to the generated load.")
-            .defaultDescription("only the generated load")
+            .whenOmitted(List.of(), "only the generated load")
             .examples(
                     "[{client: c1, f: write, key: 3, value: 7, at: 1s}]",
                     "[{client: c1, f: write, key: 3, value: 7, at: 1s}, {client: c2, f: read, key: 3, at: 1100ms}]")

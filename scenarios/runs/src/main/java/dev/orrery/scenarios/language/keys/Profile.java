@@ -83,10 +83,7 @@ public enum Profile {
     /** Returns the name of the system that stands for a product; empty if the product is unknown. */
     public static Optional<String> system(String product) {
         return Optional.ofNullable(PRODUCT.find(product))
-                .map(part -> part.find("system"))
-                .map(system -> system instanceof Mapping keys && keys.find("name") instanceof Scalar name
-                        ? name.text()
-                        : null);
+                .map(part -> part.at("system", "name") instanceof Scalar name ? name.text() : null);
     }
 
     /** Returns the key of a scenario that takes a profile. */
@@ -102,9 +99,7 @@ public enum Profile {
             return List.of();
         }
         Mapping root = (Mapping) ShortForms.expand(YamlReader.parse(scenario));
-        Stream<@Nullable YamlNode> product = root.find("system") instanceof Mapping system
-                ? Stream.of(system.find(SystemKeys.LIKE.name()))
-                : Stream.empty();
+        Stream<@Nullable YamlNode> product = Stream.of(root.at("system", SystemKeys.LIKE.name()));
         Stream<@Nullable YamlNode> place = root.find(ScenarioKeys.PROFILE.name()) instanceof Mapping parts
                 ? parts.entries().stream().map(Entry::value)
                 : Stream.of(root.find(ScenarioKeys.PROFILE.name()));

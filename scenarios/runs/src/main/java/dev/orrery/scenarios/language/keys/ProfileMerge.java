@@ -49,13 +49,9 @@ final class ProfileMerge {
                 && system.find("name") == null) {
             Mapping product = Profile.PRODUCT.find(like.text());
             if (product != null) {
-                Mapping known = new Mapping(
-                        system.entries().stream()
-                                .filter(entry -> entry.value() != like)
-                                .toList(),
-                        system.line(),
-                        system.column(),
-                        system.length());
+                Mapping known = system.mappingHere(system.entries().stream()
+                        .filter(entry -> entry.value() != like)
+                        .toList());
                 scenario = merge(with(scenario, SYSTEM, known), (Mapping) at(like, product));
             }
         }
@@ -128,7 +124,7 @@ final class ProfileMerge {
                 }
                 entries.add(new Entry(entry.key(), value));
             }
-            return new Mapping(entries, mapping.line(), mapping.column(), mapping.length());
+            return mapping.mappingHere(entries);
         }
         if (!(node instanceof Sequence list)) {
             return node;
@@ -136,13 +132,14 @@ final class ProfileMerge {
         List<YamlNode> items = new ArrayList<>();
         for (YamlNode item : list.items()) {
             int zone = item instanceof Scalar text ? zones.indexOf(text.text()) : -1;
-            YamlNode other =
-                    zone < 0 ? renamed(item, zones, names) : zone < names.size() ? text(names.get(zone), item) : null;
+            YamlNode other = zone < 0
+                    ? renamed(item, zones, names)
+                    : zone < names.size() ? item.scalarHere(names.get(zone)) : null;
             if (other != null) {
                 items.add(other);
             }
         }
-        return new Sequence(items, list.line(), list.column(), list.length());
+        return list.listHere(items);
     }
 
     /** Returns a part without the options that the scenario's system does not have. */
@@ -156,7 +153,7 @@ final class ProfileMerge {
         List<Entry> left = options.entries().stream()
                 .filter(entry -> known.contains(entry.key().text()))
                 .toList();
-        Mapping fitting = new Mapping(left, options.line(), options.column(), options.length());
+        Mapping fitting = options.mappingHere(left);
         return with(part, SYSTEM, with(own, OPTIONS, fitting));
     }
 
@@ -198,7 +195,7 @@ final class ProfileMerge {
             int usual = provider(system)
                     .map(known -> known.defaultNodes(Options.initial(known.options())))
                     .orElse(5);
-            YamlNode count = nodes == null ? text(Integer.toString(usual), profile) : nodes;
+            YamlNode count = nodes == null ? profile.scalarHere(Integer.toString(usual)) : nodes;
             return with(profile, "count", count);
         }
         if (!(nodes instanceof Sequence list) || !zones(nodes).isEmpty()) {
@@ -207,27 +204,22 @@ final class ProfileMerge {
         List<String> zones = profile.texts(ZONES);
         List<YamlNode> servers = new ArrayList<>();
         for (YamlNode node : list.items()) {
-            YamlNode zone = text(zones.get(servers.size() % zones.size()), profile);
+            YamlNode zone = profile.scalarHere(zones.get(servers.size() % zones.size()));
             Mapping server = node instanceof Mapping known
                     ? known
-                    : new Mapping(
-                            List.of(new Entry(text("name", node), node)), node.line(), node.column(), node.length());
+                    : node.mappingHere(List.of(new Entry(node.scalarHere("name"), node)));
             servers.add(with(server, ZONE, zone));
         }
-        return new Sequence(servers, list.line(), list.column(), list.length());
+        return list.listHere(servers);
     }
 
     private static Mapping with(Mapping mapping, String key, YamlNode value) {
         List<Entry> entries = new ArrayList<>(mapping.entries());
         if (mapping.find(key) == null) {
-            entries.add(new Entry(text(key, value), value));
+            entries.add(new Entry(value.scalarHere(key), value));
         }
         entries.replaceAll(entry -> entry.key().text().equals(key) ? new Entry(entry.key(), value) : entry);
-        return new Mapping(entries, mapping.line(), mapping.column(), mapping.length());
-    }
-
-    private static Scalar text(String text, YamlNode at) {
-        return new Scalar(text, true, at.line(), at.column(), at.length());
+        return mapping.mappingHere(entries);
     }
 
     /** Returns a node at another place. */
@@ -238,12 +230,12 @@ final class ProfileMerge {
         if (node instanceof Sequence list) {
             List<YamlNode> items =
                     list.items().stream().map(item -> at(place, item)).toList();
-            return new Sequence(items, place.line(), place.column(), place.length());
+            return place.listHere(items);
         }
         List<Entry> entries = ((Mapping) node)
                 .entries().stream()
                         .map(entry -> new Entry((Scalar) at(place, entry.key()), at(place, entry.value())))
                         .toList();
-        return new Mapping(entries, place.line(), place.column(), place.length());
+        return place.mappingHere(entries);
     }
 }

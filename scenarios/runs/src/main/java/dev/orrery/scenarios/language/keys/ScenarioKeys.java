@@ -58,9 +58,9 @@ public final class ScenarioKeys {
     static final Key<Scenario, String> DESCRIPTION = Key.<Scenario, String>of(
                     "description",
                     Scalars.TEXT,
-                    scenario -> scenario.description().isEmpty() ? null : scenario.description(),
+                    Scenario::description,
                     "The purpose of the scenario, in a sentence or two.")
-            .defaultDescription("none")
+            .whenOmitted("", "none")
             .examples("The leader is partitioned three times.", "\"Power fails: what was not synced is lost.\"");
 
     private static final Key<Scenario, SystemSpec> SYSTEM = Key.<Scenario, SystemSpec>of(
@@ -170,11 +170,9 @@ public final class ScenarioKeys {
     static final Key<Scenario, List<PlannedFault>> FAULTS = Key.<Scenario, List<PlannedFault>>of(
                     "faults",
                     FaultKeys.LIST,
-                    scenario -> scenario.faults().faults().isEmpty()
-                            ? null
-                            : scenario.faults().faults(),
+                    scenario -> scenario.faults().faults(),
                     "The planned faults. Each entry has a key for the fault type, and a start time.")
-            .defaultDescription("no planned faults")
+            .whenOmitted(List.of(), "no planned faults")
             .allowEmpty()
             .examples(
                     "[{partition: {target: {nodes: [n1]}}, at: 1s, for: 1s}]",
@@ -211,20 +209,20 @@ public final class ScenarioKeys {
     private static final Key<Scenario, List<String>> GOALS = Key.<Scenario, List<String>>of(
                     "goals",
                     new ListForm<>("a list of events", Vocabularies.EVENT, 0, true),
-                    scenario -> scenario.goals().isEmpty() ? null : scenario.goals(),
+                    Scenario::goals,
                     "System events that must occur in at least one run of a sweep. Use goals to confirm that the"
                             + " scenario reaches the states that it is meant to test.")
-            .defaultDescription("none")
+            .whenOmitted(List.of(), "none")
             .allowEmpty()
             .examples("[leader-elected]", "[leader-elected, election-started]");
 
     static final Key<Scenario, List<Threshold>> THRESHOLDS = Key.<Scenario, List<Threshold>>of(
                     "thresholds",
                     new ThresholdsForm(),
-                    scenario -> scenario.thresholds().isEmpty() ? null : scenario.thresholds(),
+                    Scenario::thresholds,
                     "Limits on metrics that a run must meet in addition to its checks. `orrery list metrics`"
                             + " defines them. You can also limit the count of an event, such as leader-changed.")
-            .defaultDescription("none")
+            .whenOmitted(List.of(), "none")
             .allowEmpty()
             .examples("{op-latency.p99: \"< 500ms\"}", "{unavailable: \"< 8s\", throughput: \"> 20/s\"}");
 
@@ -308,20 +306,17 @@ public final class ScenarioKeys {
     private ScenarioKeys() {}
 
     private static Scenario scenario(Values values, Scope scope) {
-        String description = values.find(DESCRIPTION);
-        List<PlannedFault> faults = values.find(FAULTS);
-        List<String> goals = values.find(GOALS);
-        List<Threshold> thresholds = values.find(THRESHOLDS);
+        List<PlannedFault> faults = values.get(FAULTS);
         String expect = values.get(EXPECT);
         Optional<Nemesis> nemesis = values.get(NEMESIS);
         Heal heal = values.find(HEAL);
         FinalReads last = finalReads(values);
-        if (heal == null && last != null && (nemesis.isPresent() || (faults != null && !faults.isEmpty()))) {
+        if (heal == null && last != null && (nemesis.isPresent() || !faults.isEmpty())) {
             heal = new Heal(last.loadUntil(), Heal.ALL, HealKeys.CONVERGE_NANOS);
         }
         return new Scenario(
                 values.get(NAME),
-                description == null ? "" : description.strip(),
+                values.get(DESCRIPTION).strip(),
                 values.get(SYSTEM),
                 Optional.ofNullable(values.find(SEED)),
                 values.get(DURATION),
@@ -332,10 +327,10 @@ public final class ScenarioKeys {
                 values.get(DISK),
                 Optional.ofNullable(values.find(CPU)),
                 values.get(WORKLOAD),
-                new FaultPlan(faults == null ? List.of() : faults, nemesis.orElse(null), heal),
+                new FaultPlan(faults, nemesis.orElse(null), heal),
                 checks(values.get(SYSTEM), values.get(WORKLOAD), values.find(CHECKS), Catalog.in(scope)),
-                goals == null ? List.of() : goals,
-                thresholds == null ? List.of() : thresholds,
+                values.get(GOALS),
+                values.get(THRESHOLDS),
                 expect.equals(PASS) ? Optional.empty() : Optional.of(expect),
                 values.get(HUNT));
     }
@@ -388,12 +383,8 @@ public final class ScenarioKeys {
         SystemSpec system = values.find(SYSTEM);
         NetworkConfig network = values.find(NETWORK);
         List<PlannedFault> faults = values.find(FAULTS);
-        if (workload != null && system != null && network != null && (faults != null || !values.has(FAULTS))) {
-            ClientKeys.checkZones(
-                    workload,
-                    ClientZones.used(system, network, faults == null ? List.of() : faults),
-                    values.at(WORKLOAD),
-                    scope);
+        if (workload != null && system != null && network != null && faults != null) {
+            ClientKeys.checkZones(workload, ClientZones.used(system, network, faults), values.at(WORKLOAD), scope);
         }
     }
 
@@ -401,7 +392,7 @@ public final class ScenarioKeys {
         WorkloadSpec workload = values.find(WORKLOAD);
         SystemSpec system = values.find(SYSTEM);
         NetworkConfig network = values.find(NETWORK);
-        YamlNode distances = values.at(NETWORK) instanceof YamlNode.Mapping keys ? keys.find("distances") : null;
+        YamlNode distances = values.at(NETWORK).at("distances");
         if (workload != null && system != null && network != null && distances != null) {
             ZoneLinks.check(system, workload, network, distances, scope);
         }

@@ -14,10 +14,8 @@ import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.language.form.Scope;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -83,7 +81,7 @@ public final class ScenarioReader {
 
     /** Reads a file, as {@link #read(String, InputStream)} does, and sets some of its values. */
     public static Reading read(String name, InputStream stream, Overrides overrides) throws IOException {
-        return readWith(name, stream, overrides, Catalog.onClassPath(), null);
+        return readWith(name, stream.readNBytes(YamlReader.MAX_BYTES + 1), overrides, Catalog.onClassPath(), null);
     }
 
     /**
@@ -91,20 +89,18 @@ public final class ScenarioReader {
      *
      * @param directory the directory against which relative paths are resolved
      */
-    public static Reading read(String name, InputStream stream, Overrides overrides, Catalog catalog, Path directory)
-            throws IOException {
-        return readWith(name, stream, overrides, catalog, new InputFiles(directory));
+    public static Reading read(String name, byte[] bytes, Overrides overrides, Catalog catalog, Path directory) {
+        return readWith(name, bytes, overrides, catalog, new InputFiles(directory));
     }
 
-    /** Reads a text that may refer to data files, as {@link #read(String, InputStream, Overrides, Catalog, Path)} does. */
+    /** Reads a text that may refer to data files, as {@link #read(String, byte[], Overrides, Catalog, Path)} does. */
     public static Reading read(String name, String text, Overrides overrides, Catalog catalog, Path directory) {
-        return readText(name, text, overrides, catalog, new InputFiles(directory));
+        return readWith(name, text.getBytes(StandardCharsets.UTF_8), overrides, catalog, new InputFiles(directory));
     }
 
     private static Reading readWith(
-            String name, InputStream stream, Overrides overrides, Catalog catalog, @Nullable InputFiles files)
-            throws IOException {
-        YamlReader.Reading file = YamlReader.read(name, stream, overrides);
+            String name, byte[] bytes, Overrides overrides, Catalog catalog, @Nullable InputFiles files) {
+        YamlReader.Reading file = YamlReader.read(name, bytes, overrides);
         List<Problem> problems = new ArrayList<>(file.problems());
         Scenario scenario = null;
         StudySpec study = null;
@@ -117,7 +113,7 @@ public final class ScenarioReader {
             if (files != null) {
                 scope.provide(Facts.FILES, files);
             }
-            if (isStudy(file.root())) {
+            if (file.root().at(StudyKeys.STUDY) != null) {
                 study = StudyKeys.SHAPE.read(file.root(), scope);
             } else if (file.root() instanceof YamlNode.Mapping root && root.find("services") != null) {
                 scenario = ServiceScenarioKeys.read(root, scope);
@@ -159,27 +155,13 @@ public final class ScenarioReader {
                 : ScenarioWriter.write(scenario);
     }
 
-    private static boolean isStudy(YamlNode root) {
-        return root instanceof YamlNode.Mapping mapping && mapping.find(StudyKeys.STUDY) != null;
-    }
-
     /** Reads a text, as {@link #read(String, InputStream)} does a file. */
     public static Reading read(String name, String text) {
         return read(name, text, Overrides.NONE, Catalog.onClassPath());
     }
 
-    /** Reads a text, as {@link #read(String, InputStream, Overrides)} does a file. The text may name what is in a catalog. */
+    /** Reads a text, and sets some of its values. The text may name what is in a catalog. */
     public static Reading read(String name, String text, Overrides overrides, Catalog catalog) {
-        return readText(name, text, overrides, catalog, null);
-    }
-
-    private static Reading readText(
-            String name, String text, Overrides overrides, Catalog catalog, @Nullable InputFiles files) {
-        try {
-            return readWith(
-                    name, new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), overrides, catalog, files);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
+        return readWith(name, text.getBytes(StandardCharsets.UTF_8), overrides, catalog, null);
     }
 }

@@ -37,7 +37,9 @@ final class ServiceKeys {
             "a shell command, or a list of words",
             ProgramKeys.SCRIPT,
             new Converted<>(
-                    new ListForm<>("a shell command, or a list of words", Scalars.TEXT, 1, false), ServiceKeys::joined),
+                    new ListForm<>("a shell command, or a list of words", Scalars.TEXT, 1, false),
+                    ServiceKeys::joined,
+                    script -> List.of("sh", "-c", script)),
             command -> ProgramKeys.SCRIPT);
 
     private static final Key<Postgres, List<String>> SQL = Key.<Postgres, List<String>>of(
@@ -153,9 +155,9 @@ final class ServiceKeys {
                             "a mapping from roles to printed strings",
                             new Vocabulary("role", ProblemCode.NOT_A_NAME, scope -> Optional.empty()),
                             LINES),
-                    service -> service.roles().isEmpty() ? null : service.roles(),
+                    Service::roles,
                     "A node takes a role when it prints a line that contains the role's string, or any of a list. The longest matching string decides.")
-            .defaultDescription("none")
+            .whenOmitted(Map.of(), "none")
             .examples("{leader: elected, follower: stepped down}", "{leader: LEADING, follower: [FOLLOWING, LOOKING]}")
             .exampleSiblings(A_COMMAND);
 
@@ -187,7 +189,7 @@ final class ServiceKeys {
                     values.find(READY),
                     values.find(DEPENDS_ON),
                     values.get(RESTART),
-                    Objects.requireNonNullElse(values.find(ROLES), Map.of())));
+                    values.get(ROLES)));
 
     private ServiceKeys() {}
 
@@ -208,7 +210,7 @@ final class ServiceKeys {
 
     private static void checkRoles(Values values, Scope scope) {
         Map<String, List<String>> roles = values.find(ROLES);
-        if (roles == null || !(values.at(ROLES) instanceof YamlNode.Mapping places)) {
+        if (roles == null || roles.isEmpty() || !(values.at(ROLES) instanceof YamlNode.Mapping places)) {
             return;
         }
         places.entries().forEach(entry -> Scalars.NAME.read(entry.key(), scope));

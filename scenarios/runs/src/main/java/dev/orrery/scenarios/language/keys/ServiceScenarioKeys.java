@@ -89,11 +89,9 @@ final class ServiceScenarioKeys {
     private static final Key<Scenario, List<String>> CHECKS = Key.<Scenario, List<String>>of(
                     "checks",
                     new ListForm<>("a list of checks", levelOr(), 1, true),
-                    scenario -> system(scenario).levels().isEmpty()
-                            ? null
-                            : system(scenario).levels(),
+                    scenario -> system(scenario).levels(),
                     "The consistency levels that the test's history must have, as in `orrery check --level`.")
-            .defaultDescription("the default level of the history's model")
+            .whenOmitted(List.of(), "the default level of the history's model")
             .examples("[linearizable]", "[sequential]")
             .exampleSiblings("test: {run: ./test.sh, history: /data/ops.jsonl}");
 
@@ -161,15 +159,14 @@ final class ServiceScenarioKeys {
                 scope.known(Facts.DIRECTORY).orElseThrow(),
                 inStartingOrder(values.get(SERVICES)),
                 values.get(TEST),
-                Objects.requireNonNullElse(values.find(CHECKS), List.of()));
+                values.get(CHECKS));
         List<SystemSpec.Node> nodes = system.nodes().stream()
                 .map(name -> new SystemSpec.Node(name, null))
                 .toList();
-        List<PlannedFault> faults = Objects.requireNonNullElse(values.find(ScenarioKeys.FAULTS), List.of());
+        List<PlannedFault> faults = values.get(ScenarioKeys.FAULTS);
         return new Scenario(
                 values.get(ScenarioKeys.NAME),
-                Objects.requireNonNullElse(values.find(ScenarioKeys.DESCRIPTION), "")
-                        .strip(),
+                values.get(ScenarioKeys.DESCRIPTION).strip(),
                 new SystemSpec(system, nodes, Options.initial(List.of())),
                 Optional.ofNullable(values.find(ScenarioKeys.SEED)),
                 values.get(DURATION),
@@ -183,7 +180,7 @@ final class ServiceScenarioKeys {
                 new FaultPlan(faults, values.get(ScenarioKeys.NEMESIS).orElse(null), null),
                 List.of(),
                 List.of(),
-                Objects.requireNonNullElse(values.find(ScenarioKeys.THRESHOLDS), List.of()),
+                values.get(ScenarioKeys.THRESHOLDS),
                 Optional.of(values.get(EXPECT)).filter(check -> !check.equals(RunOutcome.PASS)),
                 false);
     }

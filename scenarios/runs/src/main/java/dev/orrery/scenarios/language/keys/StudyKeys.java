@@ -35,9 +35,9 @@ final class StudyKeys {
     private static final Key<StudySpec, String> DESCRIPTION = Key.<StudySpec, String>of(
                     "description",
                     Scalars.TEXT,
-                    study -> study.description().isEmpty() ? null : study.description(),
+                    StudySpec::description,
                     "The purpose of the study, in a sentence or two.")
-            .defaultDescription("none")
+            .whenOmitted("", "none")
             .examples("How long elections take.", "\"Elections: how long they take.\"");
 
     private static final Key<StudySpec, Seed> SEED = Key.<StudySpec, Seed>of(
@@ -68,10 +68,9 @@ final class StudyKeys {
             .condition(() -> OptionsForm.conditions(STUDY, Catalog.onClassPath().studies(), StudyProvider::options))
             .make(values -> {
                 StudyProvider provider = Catalog.onClassPath().study(values.get(PROVIDER));
-                String description = values.find(DESCRIPTION);
                 return new StudySpec(
                         values.get(NAME),
-                        description == null ? "" : description.strip(),
+                        values.get(DESCRIPTION).strip(),
                         provider,
                         Options.of(provider.options(), values.get(OPTIONS)),
                         Optional.ofNullable(values.find(SEED)));

@@ -63,9 +63,9 @@ final class SystemKeys {
     private static final Key<Node, Integer> NODE_CORES = Key.<Node, Integer>of(
                     "cores",
                     Scalars.count(1, CpuConfig.MAX_CORES),
-                    node -> node.cores() == 0 ? null : node.cores(),
+                    Node::cores,
                     "The number of cores of this server. Overrides the value in 'cpu'.")
-            .defaultDescription("`cpu.cores`")
+            .whenOmitted(0, "`cpu.cores`")
             .examples("1", "4")
             .exampleSiblings("name: n1")
             .exampleFrame("system: {name: raft-kv, nodes: [{…}]}\ncpu: {service-time: 20ms}\n"
@@ -109,16 +109,13 @@ final class SystemKeys {
             .key(NODE_FILES)
             .rule(SystemKeys::checkWeight)
             .rule(SystemKeys::checkNative)
-            .make(values -> {
-                Integer cores = values.find(NODE_CORES);
-                return new Node(
-                        values.get(NODE_NAME),
-                        values.find(NODE_ZONE),
-                        values.get(NODE_WEIGHT),
-                        cores == null ? 0 : cores,
-                        values.find(NODE_COMMAND),
-                        values.get(NODE_FILES));
-            });
+            .make(values -> new Node(
+                    values.get(NODE_NAME),
+                    values.find(NODE_ZONE),
+                    values.get(NODE_WEIGHT),
+                    values.get(NODE_CORES),
+                    values.find(NODE_COMMAND),
+                    values.get(NODE_FILES)));
 
     private static final Form<Node> NAME_ALONE = new TextForm<>(
             Scalars.NAME.expected(),

@@ -34,9 +34,9 @@ final class TargetKeys {
     private static final Key<Target, List<String>> NODES = Key.<Target, List<String>>of(
                     "nodes",
                     NODE_LIST,
-                    target -> target.nodes().isEmpty() ? null : target.nodes(),
+                    Target::nodes,
                     "Selects these nodes. Clients, such as c1, are affected only if you list them.")
-            .defaultDescription("all servers")
+            .whenOmitted(List.of(), "all servers")
             .examples("[n1]", "[n2, n3]");
 
     private static final Key<Target, String> ZONE = Key.<Target, String>of(
@@ -60,9 +60,9 @@ final class TargetKeys {
     private static final Key<Target, Boolean> REPORTER = Key.<Target, Boolean>of(
                     "reporter",
                     Scalars.FLAG,
-                    target -> target.reporter() ? true : null,
+                    Target::reporter,
                     "Selects the node whose report triggered the fault. Only for faults with 'when'.")
-            .defaultDescription("false")
+            .whenOmitted(false, "false")
             .examples("true", "false")
             .exampleFrame("faults: [{pause: {target: {…}}, when: {event: recovered, times: 3}, for: 500ms}]");
 
@@ -124,20 +124,14 @@ final class TargetKeys {
 
     /** Returns the key {@code target} of a fault of links. */
     static Key<Fault, Target> links() {
-        return Key.<Fault, Target>of(
-                        "target",
-                        SHAPE,
-                        fault -> fault.target().equals(Target.all()) ? null : fault.target(),
-                        "The nodes whose links are affected.")
-                .defaultDescription("all servers")
+        return Key.<Fault, Target>of("target", SHAPE, Fault::target, "The nodes whose links are affected.")
+                .whenOmitted(Target.all(), "all servers")
                 .examples("{nodes: [n1]}", "{nodes: [n2]}", "{role: leader}");
     }
 
     private static Target target(Values values) {
-        List<String> nodes = values.find(NODES);
-        boolean reporter = Boolean.TRUE.equals(values.find(REPORTER));
-        Target selected = new Target(
-                nodes == null ? List.of() : nodes, values.find(ZONE), values.find(ROLE), reporter, Mode.ALL, 0);
+        boolean reporter = values.get(REPORTER);
+        Target selected = new Target(values.get(NODES), values.find(ZONE), values.find(ROLE), reporter, Mode.ALL, 0);
         Mode mode = values.find(MODE);
         Integer value = values.find(VALUE);
         return new Target(
@@ -182,7 +176,7 @@ final class TargetKeys {
         if (value == null || (mode != Mode.FIXED && mode != Mode.FIXED_PERCENT)) {
             return;
         }
-        int there = nodes != null
+        int there = nodes != null && !nodes.isEmpty()
                 ? nodes.size()
                 : scope.known(Facts.SERVERS).map(names -> names.size()).orElse(Integer.MAX_VALUE);
         if (mode == Mode.FIXED_PERCENT) {

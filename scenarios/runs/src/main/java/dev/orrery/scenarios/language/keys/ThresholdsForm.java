@@ -49,33 +49,27 @@ final class ThresholdsForm implements Form<List<Threshold>> {
     private static final Key<Restricted, String> ZONE = Key.<Restricted, String>of(
                     "zone",
                     Vocabularies.CLIENT_ZONE,
-                    restricted -> restricted.part().zone().isEmpty()
-                            ? null
-                            : restricted.part().zone(),
+                    restricted -> restricted.part().zone(),
                     "Measures only the operations of clients in this zone.")
-            .defaultDescription("all clients")
+            .whenOmitted("", "all clients")
             .examples("a", "b")
             .exampleSiblings("limit: \"< 500ms\"");
 
     private static final Key<Restricted, Long> FROM = Key.<Restricted, Long>of(
                     "from",
                     Scalars.TIME,
-                    restricted -> restricted.part().from() < 0
-                            ? null
-                            : restricted.part().from(),
+                    restricted -> restricted.part().from(),
                     "The time at which the measurement starts.")
-            .defaultDescription("the end of the warm-up")
+            .whenOmitted(Part.WHOLE.from(), "the end of the warm-up")
             .examples("500ms", "1s")
             .exampleSiblings("limit: \"< 500ms\"");
 
     private static final Key<Restricted, Long> UNTIL = Key.<Restricted, Long>of(
                     "until",
                     Scalars.DURATION,
-                    restricted -> restricted.part().until() == Long.MAX_VALUE
-                            ? null
-                            : restricted.part().until(),
+                    restricted -> restricted.part().until(),
                     "The time at which the measurement ends.")
-            .defaultDescription("the end of the run")
+            .whenOmitted(Part.WHOLE.until(), "the end of the run")
             .examples("1s", "1500ms")
             .exampleSiblings("limit: \"< 500ms\"");
 
@@ -94,17 +88,8 @@ final class ThresholdsForm implements Form<List<Threshold>> {
                     scope.problem(ProblemCode.NOT_A_THRESHOLD, values.at(UNTIL), "'until' must be later than 'from'");
                 }
             })
-            .make(values -> {
-                String zone = values.find(ZONE);
-                Long from = values.find(FROM);
-                Long until = values.find(UNTIL);
-                return new Restricted(
-                        values.get(LIMIT),
-                        new Part(
-                                zone == null ? "" : zone,
-                                from == null ? Part.WHOLE.from() : from,
-                                until == null ? Part.WHOLE.until() : until));
-            });
+            .make(values ->
+                    new Restricted(values.get(LIMIT), new Part(values.get(ZONE), values.get(FROM), values.get(UNTIL))));
 
     @Override
     public String expected() {

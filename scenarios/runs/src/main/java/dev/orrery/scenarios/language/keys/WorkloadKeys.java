@@ -21,7 +21,6 @@ import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.OperationMix;
-import dev.orrery.sim.workload.PlannedOperation;
 import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.WorkloadProvider;
 import dev.orrery.sim.workload.shared.Requests;
@@ -200,19 +199,18 @@ final class WorkloadKeys {
                     WorkloadProvider provider =
                             arrivals == null ? Catalog.in(scope).workload(values.get(NAME)) : new Requests(arrivals);
                     Map<String, Long> mix = values.find(MIX);
-                    List<PlannedOperation> planned = values.find(PlannedOperationKeys.OPERATIONS);
                     Options options = options(provider, values.get(OPTIONS), scope);
                     WorkloadSpec workload = new WorkloadSpec(
                             provider,
                             LoadKeys.load(values, provider, provider.exclusiveNanos(options)),
-                            LoadKeys.only(values),
+                            values.get(LoadKeys.ONLY),
                             timeout(values, provider.exclusiveNanos(options)),
                             ignores(provider, "keys") ? Flow.read(KEYS, "{}") : values.get(KEYS_KEY),
                             mix == null ? provider.mix() : new OperationMix(mix),
                             options,
                             ClientKeys.zones(values),
-                            DriverKeys.driver(values),
-                            planned == null ? List.of() : planned);
+                            values.get(DriverKeys.DRIVER),
+                            values.get(PlannedOperationKeys.OPERATIONS));
                     return LoadKeys.withDefaultClients(workload, values, scope);
                 });
     }

@@ -43,10 +43,10 @@ final class WorldKeys {
                         "distances",
                         LatencyFileKeys.orPingMatrix(
                                 new ListForm<>("a list of distances between zones", distance(), 1, false)),
-                        network -> network.distances().isEmpty() ? null : network.distances(),
+                        NetworkConfig::distances,
                         "Latencies between zones, which override latency. The first entry that matches a link"
                                 + " applies.")
-                .defaultDescription("latency applies to all links")
+                .whenOmitted(List.of(), "latency applies to all links")
                 .examples(
                         "[{between: [a, b], latency: 30ms}]",
                         "[{between: [a, b], latency: 80ms}]",
@@ -54,11 +54,11 @@ final class WorldKeys {
         Key<NetworkConfig, List<Delivery>> deliveries = Key.<NetworkConfig, List<Delivery>>of(
                         "deliveries",
                         new ListForm<>("a list of deliveries", DeliveryKeys.shape(), 1, false),
-                        network -> network.deliveries().isEmpty() ? null : network.deliveries(),
+                        NetworkConfig::deliveries,
                         "Messages with a fixed latency or loss instead of a random one. Each is identified by its"
                                 + " link, type and sequence number. Partitions still block them. `orrery shrink`"
                                 + " writes this key.")
-                .defaultDescription("random for all messages")
+                .whenOmitted(List.of(), "random for all messages")
                 .examples(
                         "[{from: n2, to: n1, kind: RequestPreVote, number: 1, lost: true}]",
                         "[{from: n2, to: n1, kind: RequestPreVote, number: 1, after: 80ms}]");
@@ -69,16 +69,12 @@ final class WorldKeys {
                 .key(duplicate)
                 .key(distances)
                 .key(deliveries)
-                .make(values -> {
-                    List<Distance> far = values.find(distances);
-                    List<Delivery> named = values.find(deliveries);
-                    return new NetworkConfig(
-                            values.get(latency),
-                            values.get(loss),
-                            values.get(duplicate),
-                            far == null ? List.of() : far,
-                            named == null ? List.of() : named);
-                });
+                .make(values -> new NetworkConfig(
+                        values.get(latency),
+                        values.get(loss),
+                        values.get(duplicate),
+                        values.get(distances),
+                        values.get(deliveries)));
     }
 
     private static Shape<Distance> distance() {
@@ -176,24 +172,15 @@ final class WorldKeys {
                 .defaultValue("1ms")
                 .examples("2ms", "5ms..20ms");
         Key<DiskConfig, Long> capacity = Key.<DiskConfig, Long>of(
-                        "capacity",
-                        Scalars.SIZE,
-                        disk -> disk.capacityBytes() == Long.MAX_VALUE ? null : disk.capacityBytes(),
-                        "The capacity of each disk.")
-                .defaultDescription("unlimited")
+                        "capacity", Scalars.SIZE, DiskConfig::capacityBytes, "The capacity of each disk.")
+                .whenOmitted(Long.MAX_VALUE, "unlimited")
                 .examples("4KiB", "1MiB");
         return Shape.<DiskConfig>of("disk", "The latency and capacity of all disks.", "disk: {…}")
                 .key(read)
                 .key(write)
                 .key(sync)
                 .key(capacity)
-                .make(values -> {
-                    Long bytes = values.find(capacity);
-                    return new DiskConfig(
-                            values.get(read),
-                            values.get(write),
-                            values.get(sync),
-                            bytes == null ? Long.MAX_VALUE : bytes);
-                });
+                .make(values ->
+                        new DiskConfig(values.get(read), values.get(write), values.get(sync), values.get(capacity)));
     }
 }
