@@ -100,7 +100,6 @@ public final class ProgramSystem implements SystemProvider {
         return List.of("read", "write", "delete", "cas", "add", "remove", "increment", "enqueue", "dequeue");
     }
 
-    /** Returns no checks: only the histories of its clients show whether a program is correct. */
     @Override
     public Cluster cluster(List<NodeId> servers, Options options) {
         String main = options.get(MAIN);

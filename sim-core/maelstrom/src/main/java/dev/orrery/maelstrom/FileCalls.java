@@ -5,6 +5,7 @@ import dev.orrery.sim.disk.Disk;
 import dev.orrery.sim.disk.DiskError;
 import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The functions of {@link SystemCalls} for files, which are on the disk of the node: a crash takes what was not synced. */
@@ -110,13 +111,9 @@ final class FileCalls {
         return path.startsWith("./") ? path.substring(2) : path;
     }
 
-    private interface FileCall {
-        int on(Open file);
-    }
-
-    private int withFile(long[] a, FileCall call) {
+    private int withFile(long[] a, ToIntFunction<Open> call) {
         Open file = open.get((int) a[0]);
-        return file == null ? SystemCalls.BAD_FILE : call.on(file);
+        return file == null ? SystemCalls.BAD_FILE : call.applyAsInt(file);
     }
 
     private long length(String file) {

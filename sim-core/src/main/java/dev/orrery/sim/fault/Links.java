@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.network.LinkCondition;
+import dev.orrery.sim.network.PartitionGroups;
 import dev.orrery.sim.node.NodeId;
 import java.util.BitSet;
 import java.util.Locale;
@@ -52,8 +53,7 @@ public record Links(Direction direction, Peers peers) {
     Behaviour imposing(String kind, UnaryOperator<String> sentence, LinkCondition condition) {
         String where = direction == Direction.BOTH ? "at " : direction.name().toLowerCase(Locale.ROOT) + " ";
         return Behaviour.lasting(kind, nodes -> sentence.apply(where + nodes), fault -> {
-            BitSet members = new BitSet();
-            fault.nodes.forEach(node -> members.set(node.index()));
+            BitSet members = PartitionGroups.indices(fault.nodes);
             return fault.impose(condition, (from, to) -> {
                 boolean in = members.get(to.index()) && isPeer(from, fault.context.roster);
                 boolean out = members.get(from.index()) && isPeer(to, fault.context.roster);

@@ -56,11 +56,7 @@ final class Mixture {
     }
 
     RandomFault pick(RandomStream random) {
-        long sum = 0;
-        for (long weight : weights) {
-            sum += weight;
-        }
-        long place = random.below(sum);
+        long place = random.below(Arrays.stream(weights).sum());
         int kind = 0;
         while (place >= weights[kind]) {
             place -= weights[kind++];

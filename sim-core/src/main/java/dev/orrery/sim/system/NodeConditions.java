@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,10 +69,6 @@ public final class NodeConditions implements Observer {
         long within(long begin, long end) {
             return Math.min(to, end) - Math.max(from, begin);
         }
-    }
-
-    private interface Condition {
-        boolean holds(Snapshot snapshot);
     }
 
     @Override
@@ -144,7 +141,7 @@ public final class NodeConditions implements Observer {
     public String stopped(Collection<NodeId> nodes, long from, long to) {
         Map<String, List<String>> byCondition = new LinkedHashMap<>();
         for (NodeId node : nodes) {
-            Map<String, Condition> conditions = new LinkedHashMap<>();
+            Map<String, Predicate<Snapshot>> conditions = new LinkedHashMap<>();
             conditions.put("down", each -> each.down().get(node.index()));
             conditions.put("paused", each -> each.paused().get(node.index()));
             conditions.put(HALTED, each -> each.halted().get(node.index()));
@@ -188,7 +185,7 @@ public final class NodeConditions implements Observer {
 
     /** Returns whether a running node could exchange messages with fewer nodes of a group, including itself, for most of a period. */
     public boolean isCutOff(NodeId node, Collection<NodeId> group, int quorum, long from, long to) {
-        Condition condition = each -> each.isRunning(node) && each.reachedBy(node, group) < quorum;
+        Predicate<Snapshot> condition = each -> each.isRunning(node) && each.reachedBy(node, group) < quorum;
         return isMost(longest(condition, from, to), from, to);
     }
 
@@ -197,12 +194,12 @@ public final class NodeConditions implements Observer {
     }
 
     /** Returns the period in which a condition held for the longest time between two times; an empty one if it never did. */
-    private Period longest(Condition condition, long from, long to) {
+    private Period longest(Predicate<Snapshot> condition, long from, long to) {
         Period longest = new Period(new Snapshot(to, new BitSet(), new BitSet(), new BitSet(), List.of()), to, to);
         Snapshot first = null;
         for (int i = 0; i <= snapshots.size(); i++) {
             Snapshot next = i < snapshots.size() ? snapshots.get(i) : null;
-            if (next != null && condition.holds(next)) {
+            if (next != null && condition.test(next)) {
                 first = first == null ? next : first;
             } else if (first != null) {
                 Period period = new Period(first, first.at(), next == null ? Long.MAX_VALUE : next.at());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -132,20 +133,13 @@ public final class Codec<V> {
 
     /** Returns a codec of pairs, which are lists of two values. */
     public static <A, V> Codec<V> pair(
-            Codec<A> element, Function<V, A> first, Function<V, A> second, Pair<A, V> maker) {
+            Codec<A> element, Function<V, A> first, Function<V, A> second, BiFunction<A, A, V> maker) {
         return list(element).as(pair -> Arrays.asList(first.apply(pair), second.apply(pair)), list -> {
             if (list.size() != 2) {
                 throw new IllegalArgumentException("not two values");
             }
-            return maker.of(list.get(0), list.get(1));
+            return maker.apply(list.get(0), list.get(1));
         });
-    }
-
-    /** The constructor of a pair. */
-    @FunctionalInterface
-    public interface Pair<A, V> {
-        /** Returns the pair of two values. */
-        V of(A first, A second);
     }
 
     /** Returns a codec of maps, which keep their order. */

@@ -65,65 +65,48 @@ public record ConcurrentClients(int clients, int operations, Probability crashes
         History history() {
             for (int client = 0; client < setup.clients(); client++) {
                 recorders.add(new ClientRecorder(history, "c" + (client + 1), client, setup.clients()));
-                after(PAUSE, client, new Invoke());
+                pause(client);
             }
             steps.run(event -> {}, Long.MAX_VALUE, () -> true);
             return history;
         }
 
-        private void after(Distribution delay, int client, Step step) {
-            steps.plan(steps.now() + delay.sample(random), () -> step.take(this, client));
+        private void after(Distribution delay, Runnable step) {
+            steps.plan(steps.now() + delay.sample(random), step);
         }
 
-        private sealed interface Step {
-            void take(Run run, int client);
+        private void pause(int client) {
+            after(PAUSE, () -> invoke(client));
         }
 
-        private record Invoke() implements Step {
-            @Override
-            public void take(Run run, int client) {
-                if (run.invoked == run.setup.operations()) {
-                    return;
-                }
-                run.invoked++;
-                Request request = run.object.nextRequest(client, run.random);
-                run.recorders
-                        .get(client)
-                        .invoke(request.f(), request.key(), request.input(), run.steps.now(), run.steps.now());
-                boolean crashes = run.random.chance(run.setup.crashes());
-                if (crashes && !run.random.chance(EVERY_SECOND)) {
-                    run.after(HALF_WAY, client, new Crash());
-                } else {
-                    run.after(HALF_WAY, client, new Serve(request, crashes));
-                }
+        private void invoke(int client) {
+            if (invoked == setup.operations()) {
+                return;
+            }
+            invoked++;
+            Request request = object.nextRequest(client, random);
+            recorders.get(client).invoke(request.f(), request.key(), request.input(), steps.now(), steps.now());
+            boolean crashes = random.chance(setup.crashes());
+            boolean isLost = crashes && !random.chance(EVERY_SECOND);
+            after(HALF_WAY, isLost ? () -> crash(client) : () -> serve(client, request, crashes));
+        }
+
+        private void serve(int client, Request request, boolean crashes) {
+            if (object.serve(request, !crashes) instanceof Reply.Done done) {
+                after(HALF_WAY, crashes ? () -> crash(client) : () -> learn(client, done));
+            } else if (invoked < setup.operations()) {
+                after(HALF_WAY, () -> serve(client, request, crashes));
             }
         }
 
-        private record Serve(Request request, boolean crashes) implements Step {
-            @Override
-            public void take(Run run, int client) {
-                if (run.object.serve(request, !crashes) instanceof Reply.Done done) {
-                    run.after(HALF_WAY, client, crashes ? new Crash() : new Learn(done));
-                } else if (run.invoked < run.setup.operations()) {
-                    run.after(HALF_WAY, client, this);
-                }
-            }
+        private void learn(int client, Reply.Done done) {
+            recorders.get(client).ok(done.answer(), steps.now());
+            pause(client);
         }
 
-        private record Learn(Reply.Done done) implements Step {
-            @Override
-            public void take(Run run, int client) {
-                run.recorders.get(client).ok(done.answer(), run.steps.now());
-                run.after(PAUSE, client, new Invoke());
-            }
-        }
-
-        private record Crash() implements Step {
-            @Override
-            public void take(Run run, int client) {
-                run.recorders.get(client).info("timed out", run.steps.now());
-                run.after(PAUSE, client, new Invoke());
-            }
+        private void crash(int client) {
+            recorders.get(client).info("timed out", steps.now());
+            pause(client);
         }
     }
 }

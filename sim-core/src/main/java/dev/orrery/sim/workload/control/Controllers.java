@@ -3,15 +3,15 @@ package dev.orrery.sim.workload.control;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.workload.BundledWorkload;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
-import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The workload {@code controllers}: plans that some clients make, others put into force, and all others use. */
-public final class Controllers implements WorkloadProvider {
+public final class Controllers extends BundledWorkload {
     private static final Option<Long> CONTROLLERS =
             Option.count("controllers", 2, 1, 1000, "Number of controllers, starting at c2. c1 creates the plans.");
 
@@ -22,27 +22,16 @@ public final class Controllers implements WorkloadProvider {
             1_000_000,
             "Number of plans that a controller keeps, counting back from the plan that it activated.");
 
-    @Override
-    public String name() {
-        return "controllers";
-    }
-
-    @Override
-    public String description() {
-        return "c1 creates a series of plans, such as the DNS records of a service. Controllers read the newest"
-                + " plan, work for a while (the think time), activate the plan and delete old plans. All other"
-                + " clients look up the active plan. Without cas in the mix, a controller does not detect that a"
-                + " newer plan was activated while it worked.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(CONTROLLERS, KEEP);
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of("read", 1).and("write", 1).and("cas", 1).and("delete", 1);
+    /** Creates the provider. */
+    public Controllers() {
+        super(
+                "controllers",
+                "c1 creates a series of plans, such as the DNS records of a service. Controllers read the newest"
+                        + " plan, work for a while (the think time), activate the plan and delete old plans. All other"
+                        + " clients look up the active plan. Without cas in the mix, a controller does not detect that a"
+                        + " newer plan was activated while it worked.",
+                OperationMix.of("read", 1).and("write", 1).and("cas", 1).and("delete", 1),
+                List.of(CONTROLLERS, KEEP));
     }
 
     @Override

@@ -175,15 +175,11 @@ final class PlanCheck implements HistoryCheck {
         return ControllerWorkload.CURRENT.equals(operation.key()) && Objects.equals(written, plan);
     }
 
-    private interface Cause {
-        boolean matches(Operation operation);
-    }
-
     /** Returns the latest operation of a kind before another one; null if there is none. */
-    private static @Nullable Operation latest(History history, Operation before, Cause cause) {
+    private static @Nullable Operation latest(History history, Operation before, Predicate<Operation> cause) {
         for (int index = before.index() - 1; index >= 0; index--) {
             Operation operation = history.get(index);
-            if (cause.matches(operation)) {
+            if (cause.test(operation)) {
                 return operation;
             }
         }

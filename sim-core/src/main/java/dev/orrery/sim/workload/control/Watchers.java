@@ -5,16 +5,16 @@ import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.workload.BundledWorkload;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
-import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The workload {@code watchers}: clients that are told of changes, as programs are that watch their configuration. */
-public final class Watchers implements WorkloadProvider {
+public final class Watchers extends BundledWorkload {
     /** The operation that waits for a change. Its value is a list: the known value, and whether the server must have a leader. */
     public static final String WATCH = "watch";
 
@@ -35,25 +35,14 @@ public final class Watchers implements WorkloadProvider {
             "Maximum time until each client is notified of a change, for the told-in-time check. A client"
                     + " needs more than 5s to detect that its server has crashed.");
 
-    @Override
-    public String name() {
-        return "watchers";
-    }
-
-    @Override
-    public String description() {
-        return "c1 writes increasing numbers to keys. Every other client watches one key. A server responds"
-                + " when its own replica changes, or after 5s.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(REQUIRE_LEADER, TOLD_WITHIN);
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of("write", 1).and(WATCH, 1);
+    /** Creates the provider. */
+    public Watchers() {
+        super(
+                "watchers",
+                "c1 writes increasing numbers to keys. Every other client watches one key. A server responds"
+                        + " when its own replica changes, or after 5s.",
+                OperationMix.of("write", 1).and(WATCH, 1),
+                List.of(REQUIRE_LEADER, TOLD_WITHIN));
     }
 
     @Override

@@ -8,11 +8,11 @@ import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.workload.BundledWorkload;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.RotatingKeys;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
-import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The workload {@code register}: independent registers, one for each key, that must be linearizable. */
-public final class Register implements WorkloadProvider {
+public final class Register extends BundledWorkload {
     private static final Option<Long> STEPS = Option.count(
             "linearizable-steps",
             2_000_000,
@@ -29,25 +29,14 @@ public final class Register implements WorkloadProvider {
             "Maximum number of steps in the search for a legal order. If the search needs more, the"
                     + " verdict is inconclusive.");
 
-    @Override
-    public String name() {
-        return "register";
-    }
-
-    @Override
-    public String description() {
-        return "Clients read, write, compare-and-set and delete independent registers, one per key. Each value"
-                + " is written only once per run, so the value that a read returns identifies the write.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(STEPS, RotatingKeys.WRITES_PER_KEY);
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of("read", 60).and("write", 30).and("cas", 10).and("delete", 0);
+    /** Creates the provider. */
+    public Register() {
+        super(
+                "register",
+                "Clients read, write, compare-and-set and delete independent registers, one per key. Each value"
+                        + " is written only once per run, so the value that a read returns identifies the write.",
+                OperationMix.of("read", 60).and("write", 30).and("cas", 10).and("delete", 0),
+                List.of(STEPS, RotatingKeys.WRITES_PER_KEY));
     }
 
     @Override

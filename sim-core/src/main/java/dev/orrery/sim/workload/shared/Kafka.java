@@ -4,14 +4,13 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.eventual.EventualCheck;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
-import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.workload.BundledWorkload;
 import dev.orrery.sim.workload.FinalReads;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.RotatingKeys;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
-import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The workload {@code kafka}: logs of messages, one for each key. The values are those of Jepsen's workload: {@code [[send key message]]}, answered by
  * {@code [[send key [offset message]]]}, and {@code [[poll]]}, answered by {@code [[poll {key [[offset message] ...]}]]}.
  */
-public final class Kafka implements WorkloadProvider {
+public final class Kafka extends BundledWorkload {
     /** The operation that appends a message to a log. */
     public static final String SEND = "send";
 
@@ -31,25 +30,14 @@ public final class Kafka implements WorkloadProvider {
     /** The operation that chooses the logs that a client reads: a list. In a new one it begins where others have read. */
     public static final String ASSIGN = "assign";
 
-    @Override
-    public String name() {
-        return "kafka";
-    }
-
-    @Override
-    public String description() {
-        return "Clients append messages to logs, one per key, and poll them. Occasionally a client switches to"
-                + " other logs, and starts at the offsets that other clients have reached.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(SharedObject.QUIET, RotatingKeys.WRITES_PER_KEY);
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of(SEND, 10).and(POLL, 10).and(ASSIGN, 1);
+    /** Creates the provider. */
+    public Kafka() {
+        super(
+                "kafka",
+                "Clients append messages to logs, one per key, and poll them. Occasionally a client switches to"
+                        + " other logs, and starts at the offsets that other clients have reached.",
+                OperationMix.of(SEND, 10).and(POLL, 10).and(ASSIGN, 1),
+                List.of(SharedObject.QUIET, RotatingKeys.WRITES_PER_KEY));
     }
 
     @Override

@@ -7,11 +7,11 @@ import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.BundledWorkload;
 import dev.orrery.sim.workload.FinalReads;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
-import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A workload whose operations have no key. If one of them is a read, each client ends with one. */
-abstract class SharedObject implements WorkloadProvider {
+abstract class SharedObject extends BundledWorkload {
     static final String READ = "read";
 
     static final Option<Long> QUIET = Option.parsed(
@@ -30,19 +30,18 @@ abstract class SharedObject implements WorkloadProvider {
                     + " used, up to 10s.",
             Durations::parse);
 
-    private final String name;
-    private final String description;
-    private final OperationMix mix;
     private final Check check;
 
     /** Creates a workload whose operations are equally frequent. */
     SharedObject(String name, String description, List<String> operations, Check check) {
-        this.name = name;
-        this.description = description;
+        super(name, description, evenly(operations), operations.contains(READ) ? List.of(QUIET) : List.of());
+        this.check = check;
+    }
+
+    private static OperationMix evenly(List<String> operations) {
         Map<String, Long> parts = new LinkedHashMap<>();
         operations.forEach(operation -> parts.put(operation, 1L));
-        this.mix = new OperationMix(parts);
-        this.check = check;
+        return new OperationMix(parts);
     }
 
     /** Returns the check that the final reads of a set or a counter are complete. */
@@ -64,30 +63,6 @@ abstract class SharedObject implements WorkloadProvider {
     abstract @Nullable Object argument(long fresh, RandomStream random);
 
     @Override
-    public final String name() {
-        return name;
-    }
-
-    @Override
-    public final String description() {
-        return description;
-    }
-
-    private boolean reads() {
-        return mix.parts().containsKey(READ);
-    }
-
-    @Override
-    public final List<Option<?>> options() {
-        return reads() ? List.of(QUIET) : List.of();
-    }
-
-    @Override
-    public final OperationMix mix() {
-        return mix;
-    }
-
-    @Override
     public final List<Check> checks(Options options) {
         return List.of(check);
     }
@@ -104,8 +79,9 @@ abstract class SharedObject implements WorkloadProvider {
 
     @Override
     public final Workload workload(WorkloadConfig config) {
-        FinalReads last =
-                reads() ? FinalReads.of(config.durationNanos(), config.options().get(QUIET)) : null;
+        FinalReads last = options().contains(QUIET)
+                ? FinalReads.of(config.durationNanos(), config.options().get(QUIET))
+                : null;
         return new Workload() {
             @Override
             public Invocation next(int client, long ordinal, RandomStream random) {

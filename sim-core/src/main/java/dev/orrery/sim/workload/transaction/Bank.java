@@ -22,25 +22,14 @@ public final class Bank extends TransactionWorkload {
     private static final Option<Long> MAX_AMOUNT =
             Option.count("max-amount", 5, 1, 1_000_000, "Maximum amount of a transfer.");
 
-    @Override
-    public String name() {
-        return "bank";
-    }
-
-    @Override
-    public String description() {
-        return "Clients transfer money between accounts, and read all accounts in one transaction. Writes are"
-                + " computed from reads, so lost updates and non-snapshot reads change the total.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(ACCOUNTS, MAX_AMOUNT);
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of("transfer", 50).and("read", 50);
+    /** Creates the provider. */
+    public Bank() {
+        super(
+                "bank",
+                "Clients transfer money between accounts, and read all accounts in one transaction. Writes are"
+                        + " computed from reads, so lost updates and non-snapshot reads change the total.",
+                OperationMix.of("transfer", 50).and("read", 50),
+                List.of(ACCOUNTS, MAX_AMOUNT));
     }
 
     /** Returns the check of the totals for each level that reads snapshots; other levels do not promise the same total. */

@@ -6,7 +6,6 @@ import dev.orrery.sim.workload.RotatingKeys;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The workload {@code list-append} of Jepsen: transactions that append elements to lists, and read whole lists. */
 public final class ListAppend extends RandomTransactions {
@@ -17,20 +16,13 @@ public final class ListAppend extends RandomTransactions {
             100_000,
             "Approximate list length at which a new key replaces a list, which keeps reads small. writes-per-key overrides it.");
 
-    @Override
-    public String name() {
-        return "list-append";
-    }
-
-    @Override
-    public String description() {
-        return "Transactions append to lists and read them. Each element is appended once, so a list shows the order of its"
-                + " transactions, and nearly every anomaly becomes visible.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return Stream.concat(super.options().stream(), Stream.of(MAX_APPENDS)).toList();
+    /** Creates the provider. */
+    public ListAppend() {
+        super(
+                "list-append",
+                "Transactions append to lists and read them. Each element is appended once, so a list shows the order of its"
+                        + " transactions, and nearly every anomaly becomes visible.",
+                MAX_APPENDS);
     }
 
     @Override

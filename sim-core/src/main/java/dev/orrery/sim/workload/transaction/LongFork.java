@@ -14,21 +14,15 @@ public final class LongFork extends TransactionWorkload {
     private static final Option<Long> GROUP =
             Option.count("group", 2, 2, 100, "Number of keys that are read together.");
 
-    @Override
-    public String name() {
-        return "long-fork";
-    }
-
-    @Override
-    public String description() {
-        return "Each key is written once, in a separate transaction, and each group of keys is read in one"
-                + " transaction. Finds reads that disagree on the order of two writes, which parallel snapshot"
-                + " isolation allows.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(GROUP);
+    /** Creates the provider. */
+    public LongFork() {
+        super(
+                "long-fork",
+                "Each key is written once, in a separate transaction, and each group of keys is read in one"
+                        + " transaction. Finds reads that disagree on the order of two writes, which parallel snapshot"
+                        + " isolation allows.",
+                TRANSACTIONS,
+                List.of(GROUP));
     }
 
     /** Writes one key in each pair of operations, and reads the group of a key that is written at about the same time. */

@@ -13,20 +13,14 @@ import org.jspecify.annotations.Nullable;
 public final class Predicate extends TransactionWorkload {
     private static final String INSERT = "insert";
 
-    @Override
-    public String name() {
-        return "predicate";
-    }
-
-    @Override
-    public String description() {
-        return "Two clients at a time look for both rows of a pair, and each inserts one of them if there is none. If"
-                + " both rows exist, a predicate read did not prevent phantoms (Adya's G2).";
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of(INSERT, 1);
+    /** Creates the provider. */
+    public Predicate() {
+        super(
+                "predicate",
+                "Two clients at a time look for both rows of a pair, and each inserts one of them if there is none. If"
+                        + " both rows exist, a predicate read did not prevent phantoms (Adya's G2).",
+                OperationMix.of(INSERT, 1),
+                List.of());
     }
 
     /** Leaves out the order of real time and of sessions, which pairs of rows do not show. */

@@ -12,6 +12,7 @@ import dev.orrery.sim.workload.WorkloadConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A workload whose transactions consist of random reads and writes. */
@@ -36,9 +37,15 @@ abstract class RandomTransactions extends TransactionWorkload {
             100,
             "Percentage of interactive transactions that the client aborts after the last step.");
 
-    @Override
-    public List<Option<?>> options() {
-        return List.of(MAX_STEPS, READS, RANGES, PAUSE, ROLLBACKS, RotatingKeys.WRITES_PER_KEY);
+    private static final List<Option<?>> OPTIONS =
+            List.of(MAX_STEPS, READS, RANGES, PAUSE, ROLLBACKS, RotatingKeys.WRITES_PER_KEY);
+
+    RandomTransactions(String name, String description, Option<?>... more) {
+        super(
+                name,
+                description,
+                TRANSACTIONS,
+                Stream.concat(OPTIONS.stream(), Stream.of(more)).toList());
     }
 
     @Override

@@ -8,15 +8,12 @@ import java.util.List;
 
 /** The workload {@code rw-register} of Jepsen: transactions that read and write registers. */
 public final class RwRegister extends RandomTransactions {
-    @Override
-    public String name() {
-        return "rw-register";
-    }
-
-    @Override
-    public String description() {
-        return "Transactions read and write registers, and each value is written once. Use it for stores"
-                + " without lists. list-append finds more anomalies, because a list shows the order of its writes.";
+    /** Creates the provider. */
+    public RwRegister() {
+        super(
+                "rw-register",
+                "Transactions read and write registers, and each value is written once. Use it for stores"
+                        + " without lists. list-append finds more anomalies, because a list shows the order of its writes.");
     }
 
     @Override

@@ -28,21 +28,15 @@ public final class Script extends TransactionWorkload {
     private static final Option<Long> EVERY =
             Option.duration("every", "20ms", "Time between steps. It should be longer than a step takes.");
 
-    @Override
-    public String name() {
-        return "script";
-    }
-
-    @Override
-    public String description() {
-        return "Each client sends the steps of its transactions at fixed times, so you can script an exact"
-                + " interleaving. A blocked step delays only the later steps of the same client. Rates have no"
-                + " effect.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(STEPS, START, EVERY);
+    /** Creates the provider. */
+    public Script() {
+        super(
+                "script",
+                "Each client sends the steps of its transactions at fixed times, so you can script an exact"
+                        + " interleaving. A blocked step delays only the later steps of the same client. Rates have no"
+                        + " effect.",
+                TRANSACTIONS,
+                List.of(STEPS, START, EVERY));
     }
 
     @Override

@@ -1,17 +1,23 @@
 package dev.orrery.sim.workload.transaction;
 
 import dev.orrery.sim.check.Check;
+import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.workload.BundledWorkload;
 import dev.orrery.sim.workload.OperationMix;
-import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The common parts of workloads whose operations are transactions. */
-abstract class TransactionWorkload implements WorkloadProvider {
+abstract class TransactionWorkload extends BundledWorkload {
     static final String TRANSACTION = "txn";
+    static final OperationMix TRANSACTIONS = OperationMix.of(TRANSACTION, 1);
+
+    TransactionWorkload(String name, String description, OperationMix mix, List<Option<?>> options) {
+        super(name, description, mix, options);
+    }
 
     @Override
     public @Nullable String isolationCheck(String promised) {
@@ -27,11 +33,6 @@ abstract class TransactionWorkload implements WorkloadProvider {
     @Override
     public boolean hasIndependentRequests(Options options) {
         return true;
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of(TRANSACTION, 1);
     }
 
     /** Returns a step of a transaction; the value of a read is null. */

@@ -18,21 +18,15 @@ public final class WriteSkew extends TransactionWorkload {
 
     private static final int AMOUNTS = 10;
 
-    @Override
-    public String name() {
-        return "write-skew";
-    }
-
-    @Override
-    public String description() {
-        return "Two clients at a time read both accounts of a pair. If the balance is sufficient, each"
-                + " withdraws more than half of the total from one account. If both succeed, the total is"
-                + " negative: the system provides snapshots but is not serializable.";
-    }
-
-    @Override
-    public OperationMix mix() {
-        return OperationMix.of(WITHDRAW, 1);
+    /** Creates the provider. */
+    public WriteSkew() {
+        super(
+                "write-skew",
+                "Two clients at a time read both accounts of a pair. If the balance is sufficient, each"
+                        + " withdraws more than half of the total from one account. If both succeed, the total is"
+                        + " negative: the system provides snapshots but is not serializable.",
+                OperationMix.of(WITHDRAW, 1),
+                List.of());
     }
 
     /** Leaves out the order of real time and of sessions, which pairs of accounts do not show. */
