@@ -11,6 +11,8 @@
 
 // A change of a file is a wait only if it takes this long, because a real program leaves it to the page cache.
 #define SLOW_CHANGE MILLISECOND
+// An interactive program is never slowed, and loops at this length. A run may have dozens of them, so waiting longer is too slow.
+#define INTERACTIVE_CALLS 200000
 
 static int64_t series_calls, recent_calls;
 static int64_t paused_until, change_started, turn_ended;
@@ -18,7 +20,6 @@ static int64_t paused_until, change_started, turn_ended;
 // The virtual time for which the series has been slow.
 static int64_t slow_time;
 
-// The simulator ends an interactive program after a few busy turns.
 static bool is_slow(void) { return series_calls >= FAST_CALLS && !is_interactive; }
 
 static bool is_over_budget(void) { return recent_calls > (is_slow() ? SLOW_CALLS_PER_PAUSE : CALLS_PER_MILLISECOND); }
@@ -46,6 +47,7 @@ bool end_turn(void) {
         if (was_stopped || !is_writing) recent_calls = 0;
     } else {
         series_calls += recent_calls;
+        if (is_interactive && was_stopped && series_calls > INTERACTIVE_CALLS) report_loop(NULL);
         recent_calls = 0;
     }
     turn_ended = now;

@@ -398,6 +398,23 @@ final class MaelstromCommandTest {
     }
 
     @Test
+    @Tag("slow")
+    void scriptThatPollsWhileMessagesArriveEndsTheRun() throws IOException {
+        usePython("""
+                #!/usr/bin/python3
+                import json, os
+                init = json.loads(input())
+                print(json.dumps({"src": init["dest"], "dest": init["src"], "body": {"type": "init_ok", "in_reply_to": 1}}))
+                input()
+                for call in range(300000): os.getrandom(1)
+                """);
+        Outcome outcome =
+                maelstrom("echo", "--node-count", "1", "--rate", "1000", "--concurrency", "200", "--seed", "1");
+        assertEquals(1, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.out().contains("never waits"), outcome::toString);
+    }
+
+    @Test
     void answerOfTheWrongTypeEndsTheRun() throws IOException {
         usePython("""
                 #!/usr/bin/python3

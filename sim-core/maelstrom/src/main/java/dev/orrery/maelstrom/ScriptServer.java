@@ -15,15 +15,11 @@ final class ScriptServer extends ProgramServer implements InteractiveProgram.Ter
             "(?i)No such file|not found|permission ?denied|EACCES|ENOENT|AccessDenied|No module named|Cannot find module"
                     + "|LoadError|Unable to access|Could not find or load|error while loading");
 
-    /** A program that has to be stopped this many times in a row is in a polling loop. */
-    private static final int MAX_BUSY_TURNS = 10;
-
     private final NativeProcess process;
     private final boolean isGo;
     private final Lines output = new Lines(this::send);
     private final Lines log = new Lines(this::print);
     private boolean isStarted;
-    private int busyTurns;
     private long writtenBytes;
 
     ScriptServer(Host host, InteractiveProgram program, boolean isGo, Surroundings surroundings) {
@@ -87,11 +83,7 @@ final class ScriptServer extends ProgramServer implements InteractiveProgram.Ter
 
     @Override
     public void stopped(boolean isBusy) {
-        busyTurns = isBusy ? busyTurns + 1 : 0;
         writtenBytes = isBusy ? writtenBytes : 0;
-        if (busyTurns == MAX_BUSY_TURNS) {
-            throw failure(ENDLESS);
-        }
     }
 
     @Override
