@@ -291,7 +291,7 @@ final class EventFields {
     /** Returns whether the value of a whole operation is its answer, as for a read. A pair may contain the key of the invocation. */
     private boolean hasOnlyAnswer(RecordedEvent record) {
         Object f = get(record, FieldRole.OPERATION);
-        String name = f instanceof Keyword keyword ? keyword.name() : String.valueOf(f);
+        String name = Keyword.nameOf(f);
         return chosen.containsKey(FieldRole.START)
                 && !chosen.containsKey(FieldRole.OUTPUT)
                 && MissingFields.WITH_ANSWER.contains(name.toLowerCase(Locale.ROOT))

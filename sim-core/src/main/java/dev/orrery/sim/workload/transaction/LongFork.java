@@ -1,6 +1,5 @@
 package dev.orrery.sim.workload.transaction;
 
-import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.workload.Workload;
@@ -44,14 +43,8 @@ public final class LongFork extends TransactionWorkload {
             for (long key = near / group * group; key < (near / group + 1) * group; key++) {
                 reads.add(step("r", key, null));
             }
-            return new Invocation(TRANSACTION, null, Collections.unmodifiableList(shuffled(reads, random)));
+            random.shuffle(reads);
+            return new Invocation(TRANSACTION, null, Collections.unmodifiableList(reads));
         };
-    }
-
-    private static List<Object> shuffled(List<Object> steps, RandomStream random) {
-        for (int i = steps.size() - 1; i > 0; i--) {
-            Collections.swap(steps, i, random.below(i + 1));
-        }
-        return steps;
     }
 }
