@@ -118,4 +118,14 @@ final class ServiceFaultsTest extends ServiceRuns {
                 ELECTION
                         + "  queue: {command: 'echo elected; sleep 999', roles: {leader: elected}}\nthresholds: {several-leaders: < 3s}");
     }
+
+    @Test
+    void roleThatOnlyALongerStringContainsCausesAWarning() throws Exception {
+        run(
+                0,
+                "api: {command: echo not elected; sleep 999, roles: {leader: elected, follower: not elected}}",
+                "run: echo elected",
+                "");
+        assertEquals("roles.leader", result().plan().caveats().get(0).key());
+    }
 }

@@ -3,9 +3,11 @@ package dev.orrery.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.sim.history.Operation;
 import java.io.IOException;
@@ -77,7 +79,7 @@ final class ServiceHistoryTest extends ServiceRuns {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"checks: [linearizable]", "thresholds: {answered: '> 1%'}"})
+    @ValueSource(strings = {"checks: [linearizable]", "expect: linearizable", "thresholds: {answered: '> 1%'}"})
     void keysThatNeedAHistoryAreRejectedWithoutOne(String key) throws Exception {
         run(2, "{name: own, services: {idle: {command: sleep 999}}, test: 'true', " + key + "}");
     }
@@ -158,5 +160,28 @@ final class ServiceHistoryTest extends ServiceRuns {
                 "op write 1; op read 1 " + seconds,
                 "true",
                 "thresholds: {answered: '> 99%'}\nfaults: [{kill: idle, at: 2s}]");
+    }
+
+    @Test
+    void violationWithoutWallClockTimesHasNoTime() throws Exception {
+        record(1, "ORIGIN=${EPOCHREALTIME/./}000; op write 1; op read 2", "true", "");
+        assertNull(check("linearizable").at());
+    }
+
+    @Test
+    void failedTestDoesNotQuoteTheHistoryOfTheRunWithoutFaults() throws Exception {
+        record(
+                1,
+                "op write 1; op read 2",
+                "test $(date +%s) -lt 1767226000",
+                "faults: [{clock-jump: {target: idle, by: 1000s}, at: 1s}]");
+        assertFalse(check("test").message().contains(check("linearizable").brief()));
+    }
+
+    private CheckVerdict check(String name) throws Exception {
+        return result().checks().stream()
+                .filter(check -> check.name().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -96,7 +96,8 @@ final class ServiceProgramsTest extends ServiceRuns {
         run(3, service, "run: sleep 1", "");
         assertFalse(result().notices().toString().contains(settings.toString()));
         Files.createFile(settings);
-        assertTrue(run(3, service, "run: sleep 1", "").contains(settings.toString()));
+        assertTrue(orrery(3, "run", file("own.yaml"), "--seed", "1", "--out", file("out"), "--quiet")
+                .contains(settings.toString()));
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.ClockFault;
@@ -26,12 +27,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The phases of a run with services: start them, run the test during the faults, heal, wait for the recovery, and verify. Times are in nanoseconds. */
-final class ServiceRun implements RunKind {
+final class ServiceRun implements RunKind, Observer {
     /** The interval at which the run looks at its programs. */
     private static final long POLL_NANOS = 100_000_000;
 
@@ -82,6 +85,9 @@ final class ServiceRun implements RunKind {
     /** The exits after the test had passed. */
     List<ProcessExit> lateExits = List.of();
 
+    /** The roles that any node has had. */
+    final Set<String> takenRoles = new TreeSet<>();
+
     ServiceRun(RunSetup setup, ServiceCluster cluster) {
         scenario = setup.scenario;
         this.cluster = cluster;
@@ -130,6 +136,7 @@ final class ServiceRun implements RunKind {
         return warnings;
     }
 
+    /** Returns the advice about paths. It depends on the machine, so it must not be a warning, which a replay compares. */
     @Override
     public @Nullable String programNotice(Simulation ended) {
         String paths = failure != null && (readyAt < 0 || failsWithoutFaults)
@@ -140,10 +147,16 @@ final class ServiceRun implements RunKind {
                 : "the program looked for paths that it sees only if you add them to 'mount': " + paths;
     }
 
+    @Override
+    public void role(NodeId node, String role, long at) {
+        takenRoles.add(role);
+    }
+
     /** Runs the phases. Each returns whether the run continues. */
     @Override
     public RunEnd play() {
         setup.keepLog();
+        simulation.observe(this);
         boolean isVerified = startServices() && runDuringFaults() && recover() && verify();
         long measuredUntil = (ranUntil < 0 ? simulation.now() : ranUntil) + ServiceHost.MAX_CLOCK_OFFSET_NANOS;
         hasTestPassed |= isVerified;

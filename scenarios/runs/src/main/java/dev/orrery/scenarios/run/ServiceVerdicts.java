@@ -61,8 +61,15 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         }
         String comparison = other == null
                 ? "\nthe same seed passes without faults"
-                : other.verdict() == Verdict.FAIL ? "\n" + other.message() : "";
+                : other.verdict() == Verdict.FAIL ? "\n" + withoutFaults(other) : "";
         return verdicts.failure(check, failure.message() + comparison, failure.at());
+    }
+
+    /** Describes a failure of the control run. The operations of its history mean nothing in this run. */
+    private static String withoutFaults(CheckVerdict failed) {
+        return StandingCheck.named(failed.name()) == null
+                ? ControlRun.WITHOUT_FAULTS + failed.name() + " fails"
+                : failed.message();
     }
 
     private boolean failsWith(CheckVerdict check, String message) {
@@ -181,11 +188,10 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
                 .flatMap(service -> service.roles().entrySet().stream())
                 .distinct()
                 .filter(role -> run.isComplete && RoleRank.of(role.getKey()) == RoleRank.FIRST)
-                .filter(role -> setup.log.lines.stream()
-                        .noneMatch(line -> role.getValue().stream().anyMatch(line.text()::contains)))
+                .filter(role -> !run.takenRoles.contains(role.getKey()))
                 .forEach(role -> warnings.add(FaultWarning.ofSetting(
                         "roles." + role.getKey(),
-                        "no node became " + role.getKey() + ", because none printed any of " + role.getValue()
+                        "no node became " + role.getKey() + " by printing any of " + role.getValue()
                                 + ": compare 'roles' with nodes.log")));
         return warnings;
     }

@@ -178,7 +178,9 @@ final class Verdicts {
 
     /** Returns the time at which the first operation to blame completed; if it never did, the time at which it began. */
     private @Nullable Long at(CheckResult found) {
-        if (found.outcome() != CheckResult.Outcome.FAIL || found.operations().isEmpty()) {
+        if (found.outcome() != CheckResult.Outcome.FAIL
+                || found.operations().isEmpty()
+                || !simulation.history().hasClock()) {
             return null;
         }
         Operation blamed = simulation.history().get(found.operations().get(0));

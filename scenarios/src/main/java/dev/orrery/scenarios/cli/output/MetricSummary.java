@@ -74,7 +74,8 @@ final class MetricSummary {
             summary.addOutages(verbose ? MAX_OUTAGES : 1);
         }
         summary.lines.addAll(LockSummary.lines(result));
-        if (result.hasLoad()) {
+        // Without wall-clock times, the requests of a test are unknown.
+        if (result.hasServices() ? result.requests().counts().due() > 0 : result.hasLoad()) {
             summary.addFigures(verbose || !hasTable);
         }
         if (!result.goals().isEmpty()) {

@@ -71,8 +71,9 @@ public record RunOutput(CommandOutput output) {
         }
         // The notices of a program have its messages per operation, and its most common error.
         // The notices of services have the paths that a failed program did not find.
-        boolean needsNotices = system.program().isPresent() || (result.hasServices() && LogExcerpt.explains(result));
-        if (output.verbose() || (!output.quiet() && needsNotices)) {
+        boolean needsNotices = (!output.quiet() && system.program().isPresent())
+                || (result.hasServices() && LogExcerpt.explains(result));
+        if (output.verbose() || needsNotices) {
             result.notices().stream()
                     .filter(notice -> output.verbose() || !notice.equals(RunResult.THRESHOLDS_SKIPPED))
                     .forEach(notice -> output.printField("note", notice));

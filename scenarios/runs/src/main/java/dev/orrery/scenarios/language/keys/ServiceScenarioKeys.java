@@ -299,6 +299,10 @@ final class ServiceScenarioKeys {
         if (values.has(CHECKS)) {
             scope.problem(ProblemCode.NEEDS_ANOTHER_KEY, values.keyAt(CHECKS), "'checks'" + fix);
         }
+        String expected = values.find(EXPECT);
+        if (expected != null && !expected.equals(RunOutcome.PASS) && StandingCheck.named(expected) == null) {
+            scope.problem(ProblemCode.EXPECT_NO_CHECK, values.at(EXPECT), "'" + expected + "'" + fix);
+        }
         Objects.requireNonNullElse(values.find(ScenarioKeys.THRESHOLDS), List.<Threshold>of()).stream()
                 .filter(threshold -> threshold.measure().needsRequests())
                 .forEach(threshold -> scope.problem(
