@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A piece of a YAML file with its place. */
@@ -39,11 +40,13 @@ public sealed interface YamlNode {
         return node;
     }
 
-    /** Returns the strings in the list under a path of keys; empty if there is no list. */
+    /** Returns the string or the list of strings under a path of keys. It omits other values, which the key's form reports. */
     default List<String> texts(String... path) {
-        return at(path) instanceof Sequence list
-                ? list.items().stream().map(item -> ((Scalar) item).text()).toList()
-                : List.of();
+        YamlNode node = at(path);
+        Stream<YamlNode> items = node instanceof Sequence list ? list.items().stream() : Stream.ofNullable(node);
+        return items.filter(Scalar.class::isInstance)
+                .map(item -> ((Scalar) item).text())
+                .toList();
     }
 
     /**

@@ -46,6 +46,8 @@ final class ClientKeys {
                 scope.provide(Facts.CLIENT_ZONES, zones.names());
                 if (zones.total() > 0) {
                     scope.provide(Facts.CLIENTS, (int) zones.total());
+                } else if (zones.names().size() > scope.known(Facts.CLIENTS).orElse(0)) {
+                    scope.provide(Facts.CLIENTS, zones.names().size());
                 }
             });
 

@@ -6,17 +6,16 @@ import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
+import dev.orrery.scenarios.language.ZonedNodes;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +72,7 @@ final class ProfileMerge {
         List<String> places = part.texts("workload", ZONES);
         if (!places.isEmpty() && system != null) {
 
-            List<String> own = zones(system.find(nodesKey(system)));
+            List<String> own = ZonedNodes.zones(system.find(nodesKey(system)));
             if (own.size() > places.size()) {
                 scope.problem(
                         ProblemCode.UNKNOWN_ZONE,
@@ -97,21 +96,6 @@ final class ProfileMerge {
                 : Optional.empty();
     }
 
-    /** Returns the names of the zones of servers, in their order. */
-    private static List<String> zones(@Nullable YamlNode nodes) {
-        Set<String> zones = new LinkedHashSet<>();
-        if (nodes instanceof Mapping counted) {
-            zones.addAll(counted.texts(ZONES));
-        } else if (nodes instanceof Sequence list) {
-            for (YamlNode node : list.items()) {
-                if (node instanceof Mapping server && server.find(ZONE) instanceof Scalar zone) {
-                    zones.add(zone.text());
-                }
-            }
-        }
-        return List.copyOf(zones);
-    }
-
     /** Returns a part with other names of its zones, which stand only in lists; null for the distance of a zone without a name. */
     private static @Nullable YamlNode renamed(YamlNode node, List<String> zones, List<String> names) {
         if (node instanceof Mapping mapping) {
@@ -122,7 +106,10 @@ final class ProfileMerge {
                         && ((Sequence) value).items().size() < 2) {
                     return null;
                 }
-                entries.add(new Entry(entry.key(), value));
+                // A single zone has no distances.
+                if (!(value instanceof Sequence left && left.items().isEmpty())) {
+                    entries.add(new Entry(entry.key(), value));
+                }
             }
             return mapping.mappingHere(entries);
         }
@@ -198,7 +185,7 @@ final class ProfileMerge {
             YamlNode count = nodes == null ? profile.scalarHere(Integer.toString(usual)) : nodes;
             return with(profile, "count", count);
         }
-        if (!(nodes instanceof Sequence list) || !zones(nodes).isEmpty()) {
+        if (!(nodes instanceof Sequence list) || !ZonedNodes.zones(nodes).isEmpty()) {
             return nodes;
         }
         List<String> zones = profile.texts(ZONES);

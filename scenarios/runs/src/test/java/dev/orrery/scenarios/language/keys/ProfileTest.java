@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.Problem;
+import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.keys.ScenarioReader.Reading;
 import dev.orrery.sim.random.Distribution;
 import java.util.List;
@@ -119,5 +120,22 @@ final class ProfileTest {
 
     private static Reading read(String text) {
         return ScenarioReader.read("mine.yaml", text);
+    }
+
+    @Test
+    void zoneThatIsNoStringIsAnError() {
+        assertEquals(
+                ProblemCode.WRONG_KIND,
+                read(CLUSTER.replace("4", "{count: 4, zones: [[a, b]]}"))
+                        .problems()
+                        .get(0)
+                        .code());
+    }
+
+    @Test
+    void singleZoneHasNoDistances() {
+        assertEquals(
+                List.of(),
+                valid(CLUSTER.replace("4", "{count: 4, zones: [k]}")).network().distances());
     }
 }

@@ -658,4 +658,18 @@ final class ScenarioReaderTest {
         assertNotNull(reading.scenario());
         return reading.scenario();
     }
+
+    @Test
+    void faultCanNameTheClientOfEachZone() {
+        String text = """
+                name: zones
+                system: {name: raft-kv, nodes: {count: 7, zones: [a, b, c, d, e, f, g]}}
+                workload: {name: register, zones: [a, b, c, d, e, f, g]}
+                faults: [{pause: c7, at: 1s, for: 1s}]
+                """;
+        assertEquals(List.of(), ScenarioReader.read("zones", text).errors());
+        assertEquals(
+                1,
+                ScenarioReader.read("zones", text.replace("c7", "c8")).errors().size());
+    }
 }
