@@ -91,8 +91,7 @@ record OperationOutage(String name, Outage outage, List<Request> missed, boolean
                 && steps.stream()
                         .anyMatch(step -> step instanceof List<?> parts
                                 && !parts.isEmpty()
-                                && parts.get(0) instanceof Keyword kind
-                                && !kind.name().startsWith("r"));
+                                && !Keyword.nameOf(parts.get(0)).startsWith("r"));
         return writes ? "writing txn" : request.name();
     }
 

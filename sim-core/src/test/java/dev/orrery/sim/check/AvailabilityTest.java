@@ -180,6 +180,13 @@ class AvailabilityTest {
         assertEquals(Outcome.FAIL, check().outcome());
     }
 
+    @Test
+    void stepsOfBundledWorkloadsAreRecognizedAsWrites() {
+        load("txn", List.of(List.of("append", 1L, 2L)), 500, at -> at >= 50_000);
+
+        assertEquals(Outcome.FAIL, check().outcome());
+    }
+
     /** Adds successful read-only transactions from 40 s to the end, and another operation that fails at some times in milliseconds. */
     private void load(String name, Object input, int everyMillis, IntPredicate fails) {
         for (int at = 40_000; at < 60_000; at += 100) {
