@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A piece of a YAML file with its place. */
@@ -15,6 +16,21 @@ public sealed interface YamlNode {
     /** Returns the number of code points that the node covers in its first line, at least 1. */
     int length();
 
+    /** Returns a plain string at this node's position. */
+    default Scalar scalarHere(String text) {
+        return new Scalar(text, true, line(), column(), length());
+    }
+
+    /** Returns a list at this node's position. */
+    default Sequence listHere(List<YamlNode> items) {
+        return new Sequence(items, line(), column(), length());
+    }
+
+    /** Returns a mapping at this node's position. */
+    default Mapping mappingHere(List<Entry> entries) {
+        return new Mapping(entries, line(), column(), length());
+    }
+
     /** Returns the node under a path of keys; null if there is none. */
     default @Nullable YamlNode at(String... path) {
         YamlNode node = this;
@@ -24,11 +40,13 @@ public sealed interface YamlNode {
         return node;
     }
 
-    /** Returns the strings in the list under a path of keys; empty if there is no list. */
+    /** Returns the string or the list of strings under a path of keys. It omits other values, which the key's form reports. */
     default List<String> texts(String... path) {
-        return at(path) instanceof Sequence list
-                ? list.items().stream().map(item -> ((Scalar) item).text()).toList()
-                : List.of();
+        YamlNode node = at(path);
+        Stream<YamlNode> items = node instanceof Sequence list ? list.items().stream() : Stream.ofNullable(node);
+        return items.filter(Scalar.class::isInstance)
+                .map(item -> ((Scalar) item).text())
+                .toList();
     }
 
     /**

@@ -1,6 +1,5 @@
 package dev.orrery.sim.workload.transaction;
 
-import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.workload.Workload;
@@ -14,21 +13,15 @@ public final class LongFork extends TransactionWorkload {
     private static final Option<Long> GROUP =
             Option.count("group", 2, 2, 100, "Number of keys that are read together.");
 
-    @Override
-    public String name() {
-        return "long-fork";
-    }
-
-    @Override
-    public String description() {
-        return "Each key is written once, in a separate transaction, and each group of keys is read in one"
-                + " transaction. Finds reads that disagree on the order of two writes, which parallel snapshot"
-                + " isolation allows.";
-    }
-
-    @Override
-    public List<Option<?>> options() {
-        return List.of(GROUP);
+    /** Creates the provider. */
+    public LongFork() {
+        super(
+                "long-fork",
+                "Each key is written once, in a separate transaction, and each group of keys is read in one"
+                        + " transaction. Finds reads that disagree on the order of two writes, which parallel snapshot"
+                        + " isolation allows.",
+                TRANSACTIONS,
+                List.of(GROUP));
     }
 
     /** Writes one key in each pair of operations, and reads the group of a key that is written at about the same time. */
@@ -50,14 +43,8 @@ public final class LongFork extends TransactionWorkload {
             for (long key = near / group * group; key < (near / group + 1) * group; key++) {
                 reads.add(step("r", key, null));
             }
-            return new Invocation(TRANSACTION, null, Collections.unmodifiableList(shuffled(reads, random)));
+            random.shuffle(reads);
+            return new Invocation(TRANSACTION, null, Collections.unmodifiableList(reads));
         };
-    }
-
-    private static List<Object> shuffled(List<Object> steps, RandomStream random) {
-        for (int i = steps.size() - 1; i > 0; i--) {
-            Collections.swap(steps, i, random.below(i + 1));
-        }
-        return steps;
     }
 }

@@ -6,17 +6,16 @@ import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
+import dev.orrery.scenarios.language.ZonedNodes;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,13 +48,9 @@ final class ProfileMerge {
                 && system.find("name") == null) {
             Mapping product = Profile.PRODUCT.find(like.text());
             if (product != null) {
-                Mapping known = new Mapping(
-                        system.entries().stream()
-                                .filter(entry -> entry.value() != like)
-                                .toList(),
-                        system.line(),
-                        system.column(),
-                        system.length());
+                Mapping known = system.mappingHere(system.entries().stream()
+                        .filter(entry -> entry.value() != like)
+                        .toList());
                 scenario = merge(with(scenario, SYSTEM, known), (Mapping) at(like, product));
             }
         }
@@ -77,7 +72,7 @@ final class ProfileMerge {
         List<String> places = part.texts("workload", ZONES);
         if (!places.isEmpty() && system != null) {
 
-            List<String> own = zones(system.find(nodesKey(system)));
+            List<String> own = ZonedNodes.zones(system.find(nodesKey(system)));
             if (own.size() > places.size()) {
                 scope.problem(
                         ProblemCode.UNKNOWN_ZONE,
@@ -101,21 +96,6 @@ final class ProfileMerge {
                 : Optional.empty();
     }
 
-    /** Returns the names of the zones of servers, in their order. */
-    private static List<String> zones(@Nullable YamlNode nodes) {
-        Set<String> zones = new LinkedHashSet<>();
-        if (nodes instanceof Mapping counted) {
-            zones.addAll(counted.texts(ZONES));
-        } else if (nodes instanceof Sequence list) {
-            for (YamlNode node : list.items()) {
-                if (node instanceof Mapping server && server.find(ZONE) instanceof Scalar zone) {
-                    zones.add(zone.text());
-                }
-            }
-        }
-        return List.copyOf(zones);
-    }
-
     /** Returns a part with other names of its zones, which stand only in lists; null for the distance of a zone without a name. */
     private static @Nullable YamlNode renamed(YamlNode node, List<String> zones, List<String> names) {
         if (node instanceof Mapping mapping) {
@@ -126,9 +106,12 @@ final class ProfileMerge {
                         && ((Sequence) value).items().size() < 2) {
                     return null;
                 }
-                entries.add(new Entry(entry.key(), value));
+                // A single zone has no distances.
+                if (!(value instanceof Sequence left && left.items().isEmpty())) {
+                    entries.add(new Entry(entry.key(), value));
+                }
             }
-            return new Mapping(entries, mapping.line(), mapping.column(), mapping.length());
+            return mapping.mappingHere(entries);
         }
         if (!(node instanceof Sequence list)) {
             return node;
@@ -136,13 +119,14 @@ final class ProfileMerge {
         List<YamlNode> items = new ArrayList<>();
         for (YamlNode item : list.items()) {
             int zone = item instanceof Scalar text ? zones.indexOf(text.text()) : -1;
-            YamlNode other =
-                    zone < 0 ? renamed(item, zones, names) : zone < names.size() ? text(names.get(zone), item) : null;
+            YamlNode other = zone < 0
+                    ? renamed(item, zones, names)
+                    : zone < names.size() ? item.scalarHere(names.get(zone)) : null;
             if (other != null) {
                 items.add(other);
             }
         }
-        return new Sequence(items, list.line(), list.column(), list.length());
+        return list.listHere(items);
     }
 
     /** Returns a part without the options that the scenario's system does not have. */
@@ -156,7 +140,7 @@ final class ProfileMerge {
         List<Entry> left = options.entries().stream()
                 .filter(entry -> known.contains(entry.key().text()))
                 .toList();
-        Mapping fitting = new Mapping(left, options.line(), options.column(), options.length());
+        Mapping fitting = options.mappingHere(left);
         return with(part, SYSTEM, with(own, OPTIONS, fitting));
     }
 
@@ -198,36 +182,31 @@ final class ProfileMerge {
             int usual = provider(system)
                     .map(known -> known.defaultNodes(Options.initial(known.options())))
                     .orElse(5);
-            YamlNode count = nodes == null ? text(Integer.toString(usual), profile) : nodes;
+            YamlNode count = nodes == null ? profile.scalarHere(Integer.toString(usual)) : nodes;
             return with(profile, "count", count);
         }
-        if (!(nodes instanceof Sequence list) || !zones(nodes).isEmpty()) {
+        if (!(nodes instanceof Sequence list) || !ZonedNodes.zones(nodes).isEmpty()) {
             return nodes;
         }
         List<String> zones = profile.texts(ZONES);
         List<YamlNode> servers = new ArrayList<>();
         for (YamlNode node : list.items()) {
-            YamlNode zone = text(zones.get(servers.size() % zones.size()), profile);
+            YamlNode zone = profile.scalarHere(zones.get(servers.size() % zones.size()));
             Mapping server = node instanceof Mapping known
                     ? known
-                    : new Mapping(
-                            List.of(new Entry(text("name", node), node)), node.line(), node.column(), node.length());
+                    : node.mappingHere(List.of(new Entry(node.scalarHere("name"), node)));
             servers.add(with(server, ZONE, zone));
         }
-        return new Sequence(servers, list.line(), list.column(), list.length());
+        return list.listHere(servers);
     }
 
     private static Mapping with(Mapping mapping, String key, YamlNode value) {
         List<Entry> entries = new ArrayList<>(mapping.entries());
         if (mapping.find(key) == null) {
-            entries.add(new Entry(text(key, value), value));
+            entries.add(new Entry(value.scalarHere(key), value));
         }
         entries.replaceAll(entry -> entry.key().text().equals(key) ? new Entry(entry.key(), value) : entry);
-        return new Mapping(entries, mapping.line(), mapping.column(), mapping.length());
-    }
-
-    private static Scalar text(String text, YamlNode at) {
-        return new Scalar(text, true, at.line(), at.column(), at.length());
+        return mapping.mappingHere(entries);
     }
 
     /** Returns a node at another place. */
@@ -238,12 +217,12 @@ final class ProfileMerge {
         if (node instanceof Sequence list) {
             List<YamlNode> items =
                     list.items().stream().map(item -> at(place, item)).toList();
-            return new Sequence(items, place.line(), place.column(), place.length());
+            return place.listHere(items);
         }
         List<Entry> entries = ((Mapping) node)
                 .entries().stream()
                         .map(entry -> new Entry((Scalar) at(place, entry.key()), at(place, entry.value())))
                         .toList();
-        return new Mapping(entries, place.line(), place.column(), place.length());
+        return place.mappingHere(entries);
     }
 }
