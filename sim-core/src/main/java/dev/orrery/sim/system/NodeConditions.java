@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * which must describe the time of an outage and not the end of the run. All times are virtual nanoseconds.
  */
 public final class NodeConditions implements Observer {
-    /** The number of nodes whose links are recorded. Servers come first, and larger groups do not decide by majority. */
+    /** The number of servers whose links are recorded. Larger groups do not decide by majority. */
     private static final int MAX_LINKED = 64;
 
     private final List<Snapshot> snapshots = new ArrayList<>();
@@ -38,9 +39,9 @@ public final class NodeConditions implements Observer {
      * @param down the nodes without a process, by index
      * @param paused the paused nodes, by index
      * @param halted the nodes with the role {@value #HALTED}, by index
-     * @param reach by the index of a node, the running nodes with which it can exchange messages, and itself; empty if no link is cut
+     * @param cut by server, the servers with which it cannot exchange messages
      */
-    private record Snapshot(long at, BitSet down, BitSet paused, BitSet halted, List<BitSet> reach) {
+    private record Snapshot(long at, BitSet down, BitSet paused, BitSet halted, Map<NodeId, BitSet> cut) {
         boolean isRunning(NodeId node) {
             return !down.get(node.index()) && !paused.get(node.index()) && !halted.get(node.index());
         }
@@ -50,12 +51,10 @@ public final class NodeConditions implements Observer {
             if (!isRunning(node)) {
                 return 0;
             }
-            boolean isRecorded = node.index() < reach.size();
+            BitSet unreachable = cut.getOrDefault(node, new BitSet());
             return (int) group.stream()
                     .filter(this::isRunning)
-                    .filter(other -> !isRecorded
-                            || other.index() >= reach.size()
-                            || reach.get(node.index()).get(other.index()))
+                    .filter(other -> !unreachable.get(other.index()))
                     .count();
         }
 
@@ -106,32 +105,32 @@ public final class NodeConditions implements Observer {
 
     private void record(long at) {
         BitSet paused = new BitSet();
-        List<BitSet> reach = new ArrayList<>();
+        Map<NodeId, BitSet> cut = Map.of();
         if (simulation != null) {
             List<NodeId> nodes = simulation.nodes();
             nodes.stream().filter(simulation::isPaused).forEach(node -> paused.set(node.index()));
-            reach.addAll(reach(simulation, nodes.subList(0, Math.min(MAX_LINKED, nodes.size()))));
+            cut = cutLinks(simulation);
         }
         if (!snapshots.isEmpty() && snapshots.get(snapshots.size() - 1).at() == at) {
             snapshots.remove(snapshots.size() - 1);
         }
-        snapshots.add(new Snapshot(at, (BitSet) down.clone(), paused, (BitSet) halted.clone(), reach));
+        snapshots.add(new Snapshot(at, (BitSet) down.clone(), paused, (BitSet) halted.clone(), cut));
     }
 
-    private static List<BitSet> reach(Simulation simulation, List<NodeId> nodes) {
-        List<BitSet> reach = new ArrayList<>();
-        boolean isCut = false;
-        for (NodeId from : nodes) {
-            BitSet reached = new BitSet();
-            for (NodeId to : nodes) {
-                if (from.equals(to) || (simulation.canReach(from, to) && simulation.canReach(to, from))) {
-                    reached.set(to.index());
+    private static Map<NodeId, BitSet> cutLinks(Simulation simulation) {
+        List<NodeId> servers = simulation.nodes().stream()
+                .filter(node -> !(simulation.process(node) instanceof ClientProcess))
+                .limit(MAX_LINKED)
+                .toList();
+        Map<NodeId, BitSet> cut = new TreeMap<>();
+        for (NodeId from : servers) {
+            for (NodeId to : servers) {
+                if (!from.equals(to) && !(simulation.canReach(from, to) && simulation.canReach(to, from))) {
+                    cut.computeIfAbsent(from, first -> new BitSet()).set(to.index());
                 }
             }
-            isCut |= reached.cardinality() < nodes.size();
-            reach.add(reached);
         }
-        return isCut ? reach : List.of();
+        return cut;
     }
 
     /**
@@ -195,7 +194,7 @@ public final class NodeConditions implements Observer {
 
     /** Returns the period in which a condition held for the longest time between two times; an empty one if it never did. */
     private Period longest(Predicate<Snapshot> condition, long from, long to) {
-        Period longest = new Period(new Snapshot(to, new BitSet(), new BitSet(), new BitSet(), List.of()), to, to);
+        Period longest = new Period(new Snapshot(to, new BitSet(), new BitSet(), new BitSet(), Map.of()), to, to);
         Snapshot first = null;
         for (int i = 0; i <= snapshots.size(); i++) {
             Snapshot next = i < snapshots.size() ? snapshots.get(i) : null;
