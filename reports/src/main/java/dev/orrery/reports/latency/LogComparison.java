@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** The differences between two logs, in total and by endpoint. */
 public record LogComparison(LogAnalysis before, LogAnalysis after) {
     private static final double NOTABLE_RATIO = 1.25;
+    private static final double NOTABLE_POINTS = 10;
 
     /** The same requests in both logs. */
     private record Pair(RequestGroup before, RequestGroup after) {
@@ -46,6 +48,14 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
 
         List<String> row(String name, ToLongFunction<LatencyFigures> statistic) {
             return List.of(name, before.text(statistic), after.text(statistic), change(statistic));
+        }
+
+        double errorPoints() {
+            return 100.0 * after.errors() / after.requests() - 100.0 * before.errors() / before.requests();
+        }
+
+        String errorRates() {
+            return "from " + before.errorRate() + " to " + after.errorRate();
         }
 
         String both(Function<RequestGroup, String> cell) {
@@ -87,8 +97,8 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
         if (before.total.errors() + after.total.errors() > 0 && before.hasAllFailures() && after.hasAllFailures()) {
             // More errors matter more than any latency, which they can even improve.
             findings.add(
-                    errorPoints() >= 1 ? 0 : 1,
-                    "The error rate went from " + before.total.errorRate() + " to " + after.total.errorRate() + ".");
+                    total.errorPoints() >= 1 ? 0 : 1,
+                    "The error rate went " + total.errorRates() + "." + mostNewErrors());
         }
         endpoints().stream()
                 .filter(pair -> Math.min(pair.before.timed(), pair.after.timed()) >= LogFindings.MIN_REQUESTS
@@ -96,14 +106,33 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
                 .max(Comparator.comparingDouble(pair -> pair.ratio(LatencyFigures::p50)))
                 .ifPresent(pair -> findings.add(pair.before.shown() + " slowed down most: its median went "
                         + pair.sentence(LatencyFigures::p50) + "."));
+        changedMix().ifPresent(findings::add);
         Stream.of(after, before)
                 .forEach(log -> findings.addAll(0, log.runs.finding(log.name()).toList()));
         return findings;
     }
 
-    private double errorPoints() {
-        return 100.0 * after.total.errors() / after.total.requests()
-                - 100.0 * before.total.errors() / before.total.requests();
+    private String mostNewErrors() {
+        List<Pair> endpoints = endpoints();
+        return endpoints.stream()
+                .filter(pair -> endpoints.size() > 1 && pair.errorPoints() >= 1)
+                .max(Comparator.comparingDouble(pair -> pair.errorPoints() * pair.after.requests()))
+                .map(pair -> " For " + pair.before.shown() + ", it went " + pair.errorRates() + ".")
+                .orElse("");
+    }
+
+    /** Describes the largest change of an endpoint's part of the traffic, which moves the totals even if no endpoint changes its speed. */
+    private Optional<String> changedMix() {
+        long first = before.total.requests();
+        long second = after.total.requests();
+        ToDoubleFunction<Pair> points =
+                pair -> Math.abs(100.0 * pair.after.requests() / second - 100.0 * pair.before.requests() / first);
+        return endpoints().stream()
+                .max(Comparator.comparingDouble(points))
+                .filter(pair -> points.applyAsDouble(pair) >= NOTABLE_POINTS)
+                .map(pair -> "The traffic differs, so compare by endpoint: " + pair.before.shown() + " went from "
+                        + RequestGroup.percent(pair.before.requests(), first) + " to "
+                        + RequestGroup.percent(pair.after.requests(), second) + " of the requests.");
     }
 
     private List<Pair> endpoints() {
@@ -136,7 +165,7 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
                                 "errors",
                                 before.total.errorRate(),
                                 after.total.errorRate(),
-                                String.format(Locale.ROOT, "%+.2f points", errorPoints())),
+                                String.format(Locale.ROOT, "%+.2f points", total.errorPoints())),
                         total.row("p50", LatencyFigures::p50),
                         total.row("p90", LatencyFigures::p90),
                         total.row("p99", LatencyFigures::p99),

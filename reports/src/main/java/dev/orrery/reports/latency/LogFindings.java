@@ -28,6 +28,11 @@ record LogFindings(LogAnalysis log) {
                 .limit(MAX_INCIDENTS)
                 .forEach(incident -> findings.add(new Finding(incident.rank(), describe(incident))));
         log.saturation.ifPresent(point -> findings.add(new Finding(log.total.requests(), describe(point))));
+        ServerGap.largest(log.symptoms, log.windows.size())
+                .ifPresent(gap -> findings.add(new Finding(
+                        0,
+                        RequestGroup.shown(gap.server().toString()) + " got none of its pool's requests"
+                                + between(gap.from(), gap.until()) + ".")));
         long failedChecks = log.sum(source -> source.checks().failed());
         if (failedChecks > 0) {
             findings.add(new Finding(
@@ -75,8 +80,7 @@ record LogFindings(LogAnalysis log) {
                 + incident.symptom().words
                 + (block.until() - block.from() == log.windows.size()
                         ? " over the whole log"
-                        : " between " + log.timeline.moment(log.timeline.windows.start(block.from())) + " and "
-                                + log.timeline.moment(log.timeline.end(block.until() - 1)));
+                        : between(block.from(), block.until()));
         if (incident.symptom() != Symptom.SLOW) {
             return share(incident.affected(), inside.requests, "request") + what + ", against the usual "
                     + RequestGroup.percent(Math.round(usual.sum), usual.requests) + ".";
@@ -87,6 +91,11 @@ record LogFindings(LogAnalysis log) {
                 + (incident.keptRising()
                         ? " The latency kept rising, as in an overload, up to " + Durations.brief(inside.maxNanos) + "."
                         : "");
+    }
+
+    private String between(int from, int until) {
+        return " between " + log.timeline.moment(log.timeline.windows.start(from)) + " and "
+                + log.timeline.moment(log.timeline.end(until - 1));
     }
 
     /** Ranks the total by the errors that are neither 4xx nor part of an incident. */

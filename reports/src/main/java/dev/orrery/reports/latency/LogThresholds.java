@@ -112,7 +112,10 @@ public final class LogThresholds {
             return Format.count(unreadable, "line") + " could not be read; remove any that are not requests";
         }
         if (measure.isLatency()) {
-            long untimed = log.sum(source -> source.withoutDuration() + source.dropped());
+            boolean isProven = measure == Measure.PERCENTILE
+                    && threshold.isUpperLimit()
+                    && !log.beyondTimeouts.contains(threshold);
+            long untimed = log.sum(source -> (isProven ? 0 : source.withoutDuration()) + source.dropped());
             if (counts.ok() == 0) {
                 return "no request succeeded";
             } else if (untimed > tolerated) {

@@ -2,7 +2,9 @@ package dev.orrery.reports.latency;
 
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Threshold;
+import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request.Outcome;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +32,7 @@ final class Timeouts {
     static boolean mayMiss(Threshold threshold, RequestTable table) {
         return threshold.measure().isLatency()
                 && threshold.isUpperLimit()
-                && !table.unanswered.isEmpty()
+                && (!table.unanswered.isEmpty() || withoutDuration(table) > 0)
                 && new Timeouts(table).mayMiss(threshold);
     }
 
@@ -56,11 +58,25 @@ final class Timeouts {
         Grouping grouping = new Grouping(
                 table, request -> timedOut(request) ? longer.applyAsLong(request) : table.duration(request));
         grouping.by(names, isOfAll ? request -> 0 : table::endpoint, (name, latencies) -> {
-            if (!threshold.statistic(latencies).map(threshold::holds).orElse(true)) {
+            if (!holds(threshold, latencies)) {
                 missed.add(name);
             }
         });
         return missed.contains(threshold.f());
+    }
+
+    /** Judges a percentile as if the requests without a duration were the slowest. */
+    private boolean holds(Threshold threshold, LatencyDistribution latencies) {
+        if (threshold.measure() != Measure.PERCENTILE || latencies.count() == 0) {
+            return threshold.statistic(latencies).map(threshold::holds).orElse(true);
+        }
+        double fraction =
+                threshold.quantile().doubleValue() * (1 + withoutDuration(table) / (double) latencies.count());
+        return fraction <= 1 && threshold.holds(BigDecimal.valueOf(latencies.quantile(fraction)));
+    }
+
+    private static long withoutDuration(RequestTable table) {
+        return table.sources.stream().mapToLong(LogSource::withoutDuration).sum();
     }
 
     private boolean timedOut(int request) {

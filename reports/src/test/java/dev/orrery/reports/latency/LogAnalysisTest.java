@@ -445,6 +445,50 @@ final class LogAnalysisTest {
         assertTrue(shown <= tolerated, "seed 1: " + shown);
     }
 
+    @ParameterizedTest
+    @CsvSource({"p95<1s, PASS", "p97<1s, PASS", "p99<1s, INCONCLUSIVE", "mean<1s, INCONCLUSIVE", "p95<5ms, FAIL"})
+    void percentileAssumesThatRequestsWithoutADurationWereSlowest(String threshold, Verdict verdict)
+            throws IOException {
+        String log = HEADER + rows(1000, i -> i + (i % 50 == 7 ? ",,500,a,s" : ",10,200,a,s"));
+
+        assertEquals(verdict, LogReport.of(analysis(log, threshold)).verdict());
+    }
+
+    @Test
+    void serverThatLeavesItsPoolHasAGap() throws IOException {
+        LogAnalysis log = analysis(900, i -> "10,200,a,s" + i % (i / 300 == 1 ? 2 : 3));
+
+        ServerGap gap = ServerGap.largest(log.symptoms, log.windows.size()).orElseThrow();
+
+        assertEquals(
+                List.of("s2", 30 * Timeline.SECOND, 60 * Timeline.SECOND),
+                List.of(
+                        gap.server().name(),
+                        log.timeline.windows.start(gap.from()),
+                        log.timeline.windows.start(gap.until())));
+    }
+
+    @Test
+    void rarelyChosenServerHasNoGap() throws IOException {
+        LogAnalysis log = analysis(900, i -> "10,200,a," + (i % 200 == 0 ? "canary" : "s"));
+
+        assertTrue(ServerGap.largest(log.symptoms, log.windows.size()).isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 200, 0", "2, 500, 1", "5, 200, 1"})
+    void comparisonMentionsAnEndpointWithNewErrorsOrOtherTraffic(int every, int status, int mentions)
+            throws IOException {
+        LogAnalysis before = analysis(100, i -> i % 2 == 0 ? "10,200,/a,s" : "10,200,/b,s");
+        LogAnalysis after = analysis(100, i -> i % every == 0 ? "10," + status + ",/a,s" : "10,200,/b,s");
+
+        List<String> findings = new LogComparison(before, after).report().findings();
+
+        assertEquals(
+                mentions,
+                findings.stream().filter(finding -> finding.contains(" /")).count());
+    }
+
     private static void assertLeads(String subject, IntFunction<String> row) throws IOException {
         String finding = new LogFindings(analysis(900, row)).all().get(0);
         assertTrue(finding.contains(subject), finding);

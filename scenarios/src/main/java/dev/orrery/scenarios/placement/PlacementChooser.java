@@ -150,7 +150,7 @@ public final class PlacementChooser {
                 keyField = "target";
             } else {
                 ambiguities.add(origin + ": the key changes from " + before + " to " + after
-                        + ", so most requests move, which cannot be computed from one set of keys. Omit --then, and"
+                        + ", so the moved requests cannot be computed from one set of keys. Omit --then, and"
                         + " examine each file separately");
             }
         }

@@ -94,7 +94,7 @@ record Findings(BalanceAnalysis analysis) {
     List<String> assumptions() {
         ChosenPlacement input = analysis.input;
         List<String> lines = new ArrayList<>(input.group().assumptions());
-        if (input.algorithm() == Algorithm.HAPROXY && input.hasRing()) {
+        if (input.algorithm() == Algorithm.HAPROXY && input.hasRing() && !input.assumed()) {
             lines.add(
                     "the ring is the same as in HAProxy 2.6; versions 3.0.0 and 3.2.0 build another ring, which was fixed in October 2025");
         }
@@ -103,7 +103,7 @@ record Findings(BalanceAnalysis analysis) {
                     "'null' is a real key, although Kafka's console consumer also prints it for a record without a key");
         }
         if (input.assumed()) {
-            lines.add("results for hashing are hypothetical, and use " + input.description());
+            lines.add("any results for hashing are hypothetical, and use " + input.description());
         }
         if (!input.rules().backends().isEmpty() && !input.assumed()) {
             lines.add("a failed server refuses connections, and all other servers are healthy");

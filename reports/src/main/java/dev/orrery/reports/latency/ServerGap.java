@@ -1,0 +1,47 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.reports.latency.SymptomTable.Row;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Consecutive windows in which a server got none of its pool's requests. A server that fails its health checks leaves no other sign in a log.
+ *
+ * @param until the first window after the gap
+ * @param missed the requests that it would have got with its overall fraction of the pool's requests
+ */
+record ServerGap(RequestTable.Server server, int from, int until, double missed) {
+    /** Returns the gap with the most missed requests, unless chance can explain it. */
+    static Optional<ServerGap> largest(List<Row> rows, int windows) {
+        List<ServerGap> gaps = new ArrayList<>();
+        for (Row row : rows.stream().filter(each -> each.server().isResponder()).toList()) {
+            List<Row> pool = rows.stream()
+                    .filter(other -> other.server().isResponder()
+                            && other.server().pool().equals(row.server().pool()))
+                    .toList();
+            double own = (double) requests(List.of(row), 0, windows);
+            long all = requests(pool, 0, windows);
+            int from = 0;
+            for (int until = 0; until <= windows; until++) {
+                if (until == windows || requests(List.of(row), until, until + 1) > 0) {
+                    long others = requests(pool, from, until);
+                    gaps.add(new ServerGap(row.server(), from, until, own * others / all));
+                    from = until + 1;
+                }
+            }
+        }
+        return gaps.stream()
+                .filter(gap -> gap.missed >= LogFindings.MIN_REQUESTS)
+                .max(Comparator.comparingDouble(ServerGap::missed));
+    }
+
+    private static long requests(List<Row> rows, int from, int until) {
+        return rows.stream()
+                .flatMapToLong(row ->
+                        IntStream.range(from, until).mapToLong(window -> row.at(Symptom.RETRIED, window).requests))
+                .sum();
+    }
+}
