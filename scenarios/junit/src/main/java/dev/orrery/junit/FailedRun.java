@@ -45,6 +45,9 @@ final class FailedRun {
     private final long shrinkNanos;
     private final List<String> lines = new ArrayList<>();
 
+    /** The text of the saved case that led to this run, whose origin a new case inherits. */
+    String savedCase = "";
+
     /**
      * Creates the run of a failed seed.
      *
@@ -126,8 +129,9 @@ final class FailedRun {
         add("  report  "
                 + page(subject, seed, base, method.command(seed), thread).toUri());
         if (hasTimeToShrink(System.nanoTime() - begin)) {
+            Subject withOrigin = Subject.of(subject.scenario(), SavedCase.inheriting(subject.scenario(), savedCase));
             Optional<ShrinkResult> shrunk =
-                    Shrinker.shrink(subject, seed, Shrinker.DEFAULT_MAX_RUNS, limited(thread, shrinkNanos));
+                    Shrinker.shrink(withOrigin, seed, Shrinker.DEFAULT_MAX_RUNS, limited(thread, shrinkNanos));
             if (shrunk.isPresent()) {
                 describe(shrunk.get(), code, base, thread);
             }

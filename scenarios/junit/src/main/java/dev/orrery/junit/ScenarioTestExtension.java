@@ -130,6 +130,7 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
                             trial -> prepare(trial, ScenarioWriter.write(similar.scenario)),
                             Settings.shrinkNanos())
                     : new FailedRun(method, failure.seed(), trial -> prepare(trial, text), 0);
+            run.savedCase = text;
             lines.addAll(run.describe());
             AssertionError error = new AssertionError(String.join("\n", lines), thrown.getCause());
             error.setStackTrace(thrown.getStackTrace());

@@ -11,7 +11,6 @@ import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
-import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.replay.UnreadableRunException;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Parameters;
                     + " compared: the digest, the trace, the history and the result. Only a trace has the message"
                     + " contents, and a passing run stores a trace only with `run --trace`.",
             "For saved cases, which shrink and sweep write, reports whether each case still fails, is fixed, or no"
-                    + " longer applies because an event that it refers to did not occur. A case that passes still fails if a similar run does: a neighbour of the case, or a seed of the scenario that it was shrunk from. That run is written to runs/similar."
+                    + " longer applies because an event that it refers to did not occur. A case that passes still fails if a similar run does: a neighbour of the case, or a seed of the scenario that it was shrunk from. That run is written to runs/similar. Cases in subdirectories are included."
         },
         exitCodeList = {
             " 0:the run is identical, or all cases are fixed",
@@ -113,8 +112,7 @@ final class ReplayCommand extends Subcommand {
         if (Files.isRegularFile(run)) {
             return Corpus.isYaml(run) ? List.of(run) : List.of();
         }
-        boolean isRun = Files.exists(run.resolve(RunFolder.RESULT)) || Files.exists(run.resolve(RunFolder.TRACE));
-        return isRun ? List.of() : new Corpus(run).files();
+        return new Corpus(run).filesAtAnyDepth();
     }
 
     private int replayRun(ReplayReport report, CommandOutput output, Interruption interruption)

@@ -3,7 +3,6 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.wording.RunWording;
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.corpus.CaseReplay;
@@ -15,7 +14,6 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.Reproduction;
-import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.rerun.ReplayReport;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
@@ -95,17 +93,17 @@ record SavedCaseReplay(
         List<String> lines = new ArrayList<>();
         lines.add(output.symbols().of(verdict) + " " + name + "  " + RunWording.savedCase(replay.outcome(), check));
         replay.reason().replace("; ", "\n").lines().forEach(line -> lines.add("      " + line));
-        if (replay.similar() != null) {
-            lines.add("      " + save(name, replay.similar()));
+        if (subject != null && replay.similar() != null) {
+            lines.add("      " + save(name, SavedCase.inheriting(replay.similar(), subject.text())));
         }
         output.print(lines);
     }
 
     /** Writes a failing scenario, and returns the advice for it. The verdict does not depend on this file. */
-    private String save(String name, Scenario failing) {
+    private String save(String name, String failing) {
         Path file = Path.of("runs", "similar", name);
         try {
-            OutputFile.write(file, OutputKind.CASE, ScenarioWriter.write(failing));
+            OutputFile.write(file, OutputKind.CASE, failing);
             return "to save it as a case: " + Reproduction.typed("shrink", file.toString());
         } catch (FolderException failed) {
             return String.valueOf(failed.getMessage());

@@ -4,6 +4,7 @@ import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
@@ -16,10 +17,13 @@ import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A folder of saved cases, with one scenario per {@code .yaml} file. */
@@ -63,7 +67,7 @@ public final class Corpus {
     public Path save(ShrinkResult shrunk, String scenario) throws FolderException {
         String name = String.join(
                 "-", scenario, shrunk.signature().check(), shrunk.seed().brief(), hash(shrunk.signature()));
-        // A case in a subdirectory, as for the threshold messages/op, would never be replayed.
+        // A threshold such as messages/op must not become a subdirectory.
         Path file = folder.resolve(name.replaceAll("[/ ]", "-") + YAML);
         OutputFile.write(file, OutputKind.CORPUS, SavedCase.text(shrunk, file));
         return file;
@@ -77,19 +81,20 @@ public final class Corpus {
     /** Returns whether a case with this signature exists, so that it need not be shrunk and saved again. */
     public boolean contains(Signature signature) throws IOException {
         for (Path file : files()) {
-            if (hasSignature(signature, file)) {
+            if (savedIn(file)
+                    .filter(saved -> saved.signature().equals(signature) || isReworded(saved, signature))
+                    .isPresent()) {
                 return true;
             }
         }
         return false;
     }
 
-    private static boolean hasSignature(Signature signature, Path file) throws IOException {
+    private static Optional<SavedCase> savedIn(Path file) throws IOException {
         try {
-            SavedCase saved = read(file);
-            return saved.signature().equals(signature) || isReworded(saved, signature);
+            return Optional.of(read(file));
         } catch (InvalidCaseException otherFile) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -111,17 +116,39 @@ public final class Corpus {
 
     /** Returns the files of the cases, ordered by name. */
     public List<Path> files() throws IOException {
+        return entries(Corpus::isYaml);
+    }
+
+    private List<Path> entries(Predicate<Path> isWanted) throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> {
                         String name = String.valueOf(file.getFileName());
-                        return isYaml(file) && !name.startsWith(".");
+                        return isWanted.test(file) && !name.startsWith(".");
                     })
                     .sorted()
                     .toList();
         }
+    }
+
+    /** Returns the {@link #files}, and the saved cases in all subdirectories that are not hidden. A run directory has no such files. */
+    public List<Path> filesAtAnyDepth() throws IOException {
+        if (!Files.isDirectory(folder)
+                || Files.exists(folder.resolve(RunFolder.RESULT))
+                || Files.exists(folder.resolve(RunFolder.TRACE))) {
+            return List.of();
+        }
+        List<Path> found = new ArrayList<>(files());
+        for (Path directory : entries(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))) {
+            for (Path file : new Corpus(directory).filesAtAnyDepth()) {
+                if (savedIn(file).isPresent()) {
+                    found.add(file);
+                }
+            }
+        }
+        return found;
     }
 
     /**

@@ -55,7 +55,8 @@ record Origin(
                         ? ""
                         : "# failure rate: " + rate.failed() + " of " + rate.runs()
                                 + " other seeds of the original scenario\n")
-                + "# shrunk from: seed " + seed.brief() + ", case " + hash(scenario) + ", original " + hash(text) + "\n"
+                + "# shrunk from: seed " + seed.brief() + ", case " + (isCurrent ? hash(scenario) : "edited")
+                + ", original " + hash(text) + "\n"
                 + text.lines().map(line -> LINE + line + "\n").collect(Collectors.joining());
     }
 

@@ -83,7 +83,6 @@ public record SavedCase(
         story.subList(Math.max(0, story.size() - STORY_LINES), story.size())
                 .forEach(line -> text.append(STORY_LINE).append(line).append('\n'));
         Origin origin = Origin.in(shrunk.original().text())
-                .filter(Origin::isCurrent)
                 .orElseGet(() -> new Origin(
                         ScenarioWriter.write(shrunk.original().scenario().withExpectedFailure(Optional.empty())),
                         shrunk.originalSeed(),
@@ -101,6 +100,12 @@ public record SavedCase(
                         .toString())
                 .map(path -> ProjectDirectory.set(text(shrunk), Flow.text(path.isEmpty() ? "." : path)))
                 .orElseGet(() -> text(shrunk));
+    }
+
+    /** Returns a similar scenario with the origin of a case. Its own faults are fixed, so its seeds could not show that a fix is incomplete. */
+    public static String inheriting(Scenario similar, String savedCase) {
+        String text = ScenarioWriter.write(similar);
+        return text + Origin.in(savedCase).map(origin -> origin.comments(text)).orElse("");
     }
 
     private static void comment(StringBuilder text, String key, String value) {

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.brittle.Brittle;
 import dev.orrery.scenarios.corpus.CaseReplay.Outcome;
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;
@@ -87,6 +89,28 @@ final class CorpusTest {
                         .filter(line -> line.contains(", # "))
                         .map(String::strip)
                         .toList());
+    }
+
+    @Test
+    void casesInSubdirectoriesAreFoundButOtherFilesAreNot() throws Exception {
+        Path nested = new Corpus(folder.resolve("a/b"))
+                .save(Brittle.subject("always"), new Seed(7), 1, Progress.NONE)
+                .orElseThrow();
+        Files.writeString(folder.resolve("a/compose.yaml"), "services: {}");
+
+        assertEquals(List.of(nested), new Corpus(folder).filesAtAnyDepth());
+    }
+
+    @Test
+    void caseFromASimilarRunKeepsTheFirstOrigin() throws Exception {
+        String first = saved("overtaking");
+        Scenario similar = Brittle.subject("always").scenario();
+        Subject subject = Subject.of(similar, SavedCase.inheriting(similar, first));
+
+        String second = SavedCase.text(
+                Shrinker.shrink(subject, new Seed(8), 1, Progress.NONE).orElseThrow());
+
+        assertEquals(Origin.in(first), Origin.in(second));
     }
 
     @Test
