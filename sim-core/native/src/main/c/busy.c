@@ -42,8 +42,11 @@ bool end_turn(void) {
         series_calls = recent_calls = slow_time = 0;
     } else if (is_slow()) {
         // After a longer gap, a fault has paused the node.
+        bool was_reported = slow_time > SECOND;
         slow_time += now - turn_ended < 2 * SLOW_PAUSE ? now - turn_ended : SLOW_PAUSE;
         if (slow_time > loop_seconds * SECOND) report_loop(NULL);
+        // A test may fail before the loop reaches its verdict.
+        if (slow_time > SECOND && !was_reported) send_frame((Frame){.type = BUSY}, "");
         if (was_stopped || !is_writing) recent_calls = 0;
     } else {
         series_calls += recent_calls;

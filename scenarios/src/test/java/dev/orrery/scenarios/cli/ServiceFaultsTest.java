@@ -112,6 +112,12 @@ final class ServiceFaultsTest extends ServiceRuns {
     }
 
     @Test
+    void mistypedFollowerPatternCausesAWarning() throws Exception {
+        run(0, "api: {command: echo elected; sleep 999, roles: {leader: elected, follower: lots}}", "run: echo", "");
+        assertEquals("roles.follower", result().plan().caveats().get(0).key());
+    }
+
+    @Test
     void leadersOfSeparateClustersAreNotCompared() throws Exception {
         run(
                 3,

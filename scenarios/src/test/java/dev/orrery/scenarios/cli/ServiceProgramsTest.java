@@ -128,6 +128,7 @@ final class ServiceProgramsTest extends ServiceRuns {
     @Test
     void loopWithADeadlinePasses() throws Exception {
         runScript(0, "while ((SECONDS < 3)); do test -e /; done");
+        assertTrue(Files.readString(directory.resolve("out/own/0x1/nodes.log")).contains(" 1s "));
     }
 
     @ParameterizedTest

@@ -83,7 +83,9 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         /** The program has not waited for the seconds in the ID. The first number is 1 if it may spin for another thread, the second if it makes calls. */
         LOOPS,
         /** The program has looked for an absolute path that does not exist in its node. */
-        NOT_FOUND
+        NOT_FOUND,
+        /** The program has made calls for a second without waiting. */
+        BUSY
     }
 
     static Frame of(Kind type, int id, long first) {

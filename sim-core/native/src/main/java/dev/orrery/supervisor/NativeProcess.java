@@ -271,6 +271,7 @@ public final class NativeProcess implements Server {
                         : stopped("cannot continue on this machine: " + frame.text(), /* isProgramsFault= */ false);
             case NOT_FOUND -> missing.add(frame.text());
             case LOOPS -> throw terminal == null ? loop(frame) : terminal.looped();
+            case BUSY -> host.print("orrery: the program has made system calls for 1s without waiting");
             case WEAKNESS -> {
                 // NativeProgram.warning has reported it.
             }

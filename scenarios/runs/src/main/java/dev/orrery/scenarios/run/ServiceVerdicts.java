@@ -5,7 +5,6 @@ import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
-import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.check.Counted;
@@ -187,8 +186,7 @@ record ServiceVerdicts(Scenario scenario, ServiceRun run, RunSetup setup) {
         ServiceSystem.of(scenario).orElseThrow().services().values().stream()
                 .flatMap(service -> service.roles().entrySet().stream())
                 .distinct()
-                .filter(role -> run.isComplete && RoleRank.of(role.getKey()) == RoleRank.FIRST)
-                .filter(role -> !run.takenRoles.contains(role.getKey()))
+                .filter(role -> run.isComplete && !run.takenRoles.contains(role.getKey()))
                 .forEach(role -> warnings.add(FaultWarning.ofSetting(
                         "roles." + role.getKey(),
                         "no node became " + role.getKey() + " by printing any of " + role.getValue()
