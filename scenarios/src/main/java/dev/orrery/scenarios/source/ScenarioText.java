@@ -52,16 +52,14 @@ public final class ScenarioText {
     public static ScenarioText read(String word) {
         try (InputStream in = ScenarioSource.open(word)) {
             return new ScenarioText(
-                    word,
-                    withDefaultsOfItsRun(word, TextFile.bytes(in, YamlReader.MAX_BYTES)),
-                    ScenarioSource.directory(word));
+                    word, asInItsRun(word, TextFile.bytes(in, YamlReader.MAX_BYTES)), ScenarioSource.directory(word));
         } catch (IOException failed) {
             throw new UsageException("cannot read " + word + ": " + failed.getMessage(), failed);
         }
     }
 
-    /** Gives the scenario or the plan in a run directory the defaults of the version that stored it. */
-    private static byte[] withDefaultsOfItsRun(String word, byte[] bytes) {
+    /** Gives the scenario or the plan in a run directory its project, and the defaults of the version that stored it. */
+    private static byte[] asInItsRun(String word, byte[] bytes) {
         if (!ScenarioSource.isFile(word)
                 || !(Path.of(word).endsWith(RunFolder.SCENARIO) || Path.of(word).endsWith(RunFolder.PLAN))) {
             return bytes;
@@ -69,8 +67,7 @@ public final class ScenarioText {
         try {
             String version =
                     SavedRun.result(ScenarioSource.directory(word)).source().version();
-            return EarlierDefaults.mark(TextDecoder.decodeLeniently(bytes), version)
-                    .getBytes(StandardCharsets.UTF_8);
+            return restored(Path.of(word), TextDecoder.decodeLeniently(bytes), version);
         } catch (IOException | RunFolderException noRun) {
             return bytes;
         }
@@ -104,9 +101,15 @@ public final class ScenarioText {
     /** Parses a scenario that a run of some version has stored in a file. */
     public static Subject parseStored(Path file, String stored, String version) {
         String name = file + (file.endsWith(RunFolder.SCENARIO) ? "" : " (scenario)");
+        return new ScenarioText(name, restored(file, stored, version), Path.of(""))
+                .parse(null, Overrides.NONE)
+                .subject();
+    }
+
+    private static byte[] restored(Path file, String stored, String version) {
         String text = stored;
         Optional<ServiceSystem> services = Optional.ofNullable(
-                        ScenarioReader.read(name, stored).scenario())
+                        ScenarioReader.read(file.toString(), stored).scenario())
                 .flatMap(ServiceSystem::of);
         if (services.isPresent()) {
             Path recorded = Path.of(services.get().directory());
@@ -118,9 +121,7 @@ public final class ScenarioText {
                                     + ", so programs that depend on this path run differently"));
             text = ProjectDirectory.set(stored, Flow.text(project.toString()));
         }
-        return new ScenarioText(name, EarlierDefaults.mark(text, version).getBytes(StandardCharsets.UTF_8), Path.of(""))
-                .parse(null, Overrides.NONE)
-                .subject();
+        return EarlierDefaults.mark(text, version).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Parses a scenario or a study, as {@link #parse} does. Reports the warnings to the user. */

@@ -339,5 +339,6 @@ final class ServicesTest extends ServiceRuns {
         orrery(0, "replay", run.toString());
         Files.writeString(copy.resolve("check.sh"), "exit 0");
         orrery(4, "replay", run.toString());
+        orrery(0, "run", run.resolve("scenario.yaml").toString(), "--seed", "1", "--out", file("again"));
     }
 }
