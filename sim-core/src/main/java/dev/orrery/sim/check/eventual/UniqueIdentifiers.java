@@ -10,6 +10,8 @@ import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,7 +49,12 @@ final class UniqueIdentifiers implements EventualProperty {
         if (repeated.isEmpty()) {
             return new Finding.Kept(receivers.size());
         }
-        List<Operation> first = repeated.get(0);
+        repeated.forEach(all -> all.sort(Comparator.comparingLong(Operation::completedAt)));
+        List<Operation> first = Collections.min(
+                repeated, Comparator.comparingLong(all -> all.get(1).completedAt()));
+        // The second response shows the violation.
+        List<Operation> blamed = new ArrayList<>(first);
+        Collections.swap(blamed, 0, 1);
         String others = repeated.size() == 1
                 ? ""
                 : "; so " + (repeated.size() == 2 ? "was" : "were") + " "
@@ -57,7 +64,7 @@ final class UniqueIdentifiers implements EventualProperty {
                 OperationText.value(first.get(0).output()) + " was generated " + OperationText.times(first.size())
                         + ", for " + OperationText.nameAndClient(first.get(0)) + " and "
                         + OperationText.nameAndClient(first.get(1)) + others,
-                first);
+                blamed);
     }
 
     @Override

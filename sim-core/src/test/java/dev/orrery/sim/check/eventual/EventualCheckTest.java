@@ -96,6 +96,15 @@ class EventualCheckTest {
     }
 
     @Test
+    void earliestDuplicateShowsTheViolation() {
+        String history =
+                ok(0, "generate", "7") + ok(0, "generate", "8") + ok(1, "generate", "8") + ok(1, "generate", "7");
+
+        assertEquals(
+                List.of(2, 1), check(EventualCheck.ofIdentifiers(), history).operations());
+    }
+
+    @Test
     void pollThatSkipsAMessage() {
         String sent = sent(0, 10) + sent(1, 11) + sent(2, 12);
 
