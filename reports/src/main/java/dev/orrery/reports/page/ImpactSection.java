@@ -23,7 +23,7 @@ final class ImpactSection {
     /** Names the period in which the clients fared worst; empty if no fault affected any. */
     static Optional<String> worst(RunResult result) {
         return result.impact().worstFirst().stream()
-                .filter(period -> period.requests().due() > 0)
+                .filter(result.impact()::isNoticeable)
                 .findFirst()
                 .map(period -> "Worst fault for clients: " + period.title() + ".");
     }

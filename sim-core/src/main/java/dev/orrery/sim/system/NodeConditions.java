@@ -64,7 +64,7 @@ public final class NodeConditions implements Observer {
     }
 
     /** A period in which a condition held. */
-    private record Period(Snapshot first, long from, long to) {
+    private record Period(long from, long to) {
         long within(long begin, long end) {
             return Math.min(to, end) - Math.max(from, begin);
         }
@@ -170,14 +170,21 @@ public final class NodeConditions implements Observer {
         if (!isMost(period, from, to)) {
             return null;
         }
-        long running = group.stream().filter(period.first()::isRunning).count();
+        long begin = Math.max(from, period.from());
+        long end = Math.min(to, period.to());
+        // Whatever held for most of that time held in its middle.
+        Snapshot typical = snapshots.stream()
+                .filter(each -> each.at() <= begin + (end - begin) / 2)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        long running = group.stream().filter(typical::isRunning).count();
         if (running < quorum) {
-            String stopped = stopped(group, Math.max(from, period.from()), Math.min(to, period.to()));
+            String stopped = stopped(group, begin, end);
             return (running == 0 ? "none" : "only " + running) + " of " + group.size() + " servers "
                     + (running > 1 ? "were" : "was") + " running"
                     + (stopped.isEmpty() ? "" : ": " + stopped);
         }
-        int part = period.first().largestPart(group);
+        int part = typical.largestPart(group);
         return (part == 1 ? "no two of " : "only " + part + " of ") + group.size() + " servers could reach each other "
                 + span(period, to);
     }
@@ -194,14 +201,14 @@ public final class NodeConditions implements Observer {
 
     /** Returns the period in which a condition held for the longest time between two times; an empty one if it never did. */
     private Period longest(Predicate<Snapshot> condition, long from, long to) {
-        Period longest = new Period(new Snapshot(to, new BitSet(), new BitSet(), new BitSet(), Map.of()), to, to);
+        Period longest = new Period(to, to);
         Snapshot first = null;
         for (int i = 0; i <= snapshots.size(); i++) {
             Snapshot next = i < snapshots.size() ? snapshots.get(i) : null;
             if (next != null && condition.test(next)) {
                 first = first == null ? next : first;
             } else if (first != null) {
-                Period period = new Period(first, first.at(), next == null ? Long.MAX_VALUE : next.at());
+                Period period = new Period(first.at(), next == null ? Long.MAX_VALUE : next.at());
                 longest = period.within(from, to) > longest.within(from, to) ? period : longest;
                 first = null;
             }

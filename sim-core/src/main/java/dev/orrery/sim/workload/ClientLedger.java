@@ -54,7 +54,12 @@ final class ClientLedger {
     }
 
     /** Collects the requests. {@code followUps} has the indices of the operations that continue a sequence. */
-    RequestLedger collect(History history, Map<String, Account> clients, BitSet followUps, NavigableSet<Long> bounds) {
+    RequestLedger collect(
+            History history,
+            Map<String, Account> clients,
+            BitSet followUps,
+            Map<Integer, Long> crashTimes,
+            NavigableSet<Long> bounds) {
         Set<String> polling = new TreeSet<>();
         for (Operation operation : history.operations()) {
             Account client = operation.outcome() == Operation.Outcome.OPEN ? clients.get(operation.client()) : null;
@@ -68,6 +73,10 @@ final class ClientLedger {
                 names.add(operation.f());
             }
         }
+        crashTimes.forEach((index, time) -> {
+            Request request = requests.get(index);
+            requests.set(index, request.ending(time, Outcome.CANCELLED, request.workNanos()));
+        });
         if (!followUps.isEmpty()) {
             countSequencesOnce(followUps);
         }

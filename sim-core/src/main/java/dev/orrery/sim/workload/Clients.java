@@ -47,6 +47,10 @@ public final class Clients {
     private final RetryLog retries = new RetryLog();
     private final Map<Integer, Long> workStarts = new TreeMap<>();
     private final BitSet followUps = new BitSet();
+
+    /** By operation, the time at which its client crashed. The history has only the time of the restart. */
+    final Map<Integer, Long> crashTimes = new TreeMap<>();
+
     /** By zone, the connections of its clients; clients in no zone share those of the empty one. */
     private final Map<String, ConnectionPool> pools = new TreeMap<>();
 
@@ -207,7 +211,7 @@ public final class Clients {
      */
     public RequestLedger ledger(Workload workload, OperationMix mix, NavigableSet<Long> bounds) {
         return new ClientLedger(workload, mix, timeoutNanos, now(), load.clients())
-                .collect(simulation.history(), accounts, followUps, bounds);
+                .collect(simulation.history(), accounts, followUps, crashTimes, bounds);
     }
 
     /** Returns the positions at which operations took effect according to the system. Call this after the run. */

@@ -105,6 +105,7 @@ final class LoadGenerator implements Process, ClientProcess {
             pool.release(node().index());
         }
         if (recorder.isOpen()) {
+            clients.crashTimes.put(recorder.open(), pace.downSince());
             recorder.info("the client crashed", clients.now());
         }
         workload.started(pace.client(), host.clock());

@@ -33,6 +33,14 @@ public record ImpactTable(String operation, List<ImpactPeriod> periods, Map<Stri
                 .toList();
     }
 
+    /** Returns whether a period had failed or slow requests, an outage, or a p99 more than a tenth above the p99 without a fault. */
+    public boolean isNoticeable(ImpactPeriod period) {
+        return period.missed() > 0
+                || nanos(period.recoveredAfter()) > 0
+                || period.outage() != null
+                || 10 * nanos(period.p99()) > 11 * nanos(periods.get(0).p99());
+    }
+
     /** Returns a latency percentile of an operation, marked as a lower bound if it depends on a request that was cut short. */
     public Time latency(String name, long nanos) {
         return new Time(

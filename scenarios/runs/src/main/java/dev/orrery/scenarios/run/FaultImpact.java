@@ -261,11 +261,20 @@ final class FaultImpact {
 
     private Map<String, Long> atLeastFrom() {
         Map<String, Long> shortest = new TreeMap<>();
+        // A lock's contenders are meant to wait, so they are stalled only once they are the slowest.
+        long contention = operation.equals(LatencyFigures.ALL)
+                ? 0
+                : byDueTime.stream()
+                        .filter(Request::succeeded)
+                        .mapToLong(Request::latency)
+                        .max()
+                        .orElse(0);
         for (Request request : dueBetween(metrics.ledger().from(), Long.MAX_VALUE)) {
             if (request.timedOut()
                     || (!request.isFinished()
                             && request.outcome() != Request.Outcome.CANCELLED
-                            && metrics.isUnusuallyLong(request.latency()))) {
+                            && metrics.isUnusuallyLong(request.latency())
+                            && (isHurt(request) || request.latency() > contention))) {
                 shortest.merge(request.name(), request.latency(), Math::min);
                 shortest.merge(LatencyFigures.ALL, request.latency(), Math::min);
             }

@@ -21,6 +21,7 @@ import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,41 @@ final class FaultImpactTest {
         assertEquals(
                 new ImpactPeriod.Time(0, false),
                 result.impact().worstFirst().get(0).recoveredAfter());
+    }
+
+    @Test
+    void queueForALockMakesNoLatencyALowerBound() throws IOException {
+        RunResult result = run("""
+                system: {name: central-lock, servers: 1}
+                workload: {name: critical-section, clients: 6, think: 10ms, timeout: 5s, options: {length: 150ms}}
+                faults: [{delay: 1ms, at: 2s, for: 1s}]
+                """);
+
+        assertEquals(Map.of(), result.impact().atLeastFrom());
+        assertFalse(result.impact().isNoticeable(result.impact().worstFirst().get(0)));
+    }
+
+    @Test
+    void killedHolderCancelsItsRequestAlthoughItRestarts() throws IOException {
+        RunResult result = run("""
+                system: {name: central-lock, servers: 1, options: {lease: 1s}}
+                workload: {name: critical-section, clients: 3, think: 10ms, timeout: 5s, options: {length: 150ms}}
+                faults: [{kill: {target: holder, restart-after: 2s}, at: 1s}]
+                """);
+
+        assertEquals(1, result.requests().counts().cancelled());
+        assertEquals(0, result.requests().counts().unknown());
+    }
+
+    @Test
+    void outageCountsTheServersOfOverlappingKills() throws IOException {
+        RunResult result = run("""
+                system: {name: raft-kv, nodes: 5}
+                workload: {name: register, rate: 20/s}
+                faults: [{kill: [n1, n2, n3], at: 1s}, {kill: n4, at: 1200ms}]
+                """);
+
+        assertTrue(result.outages().get(0).reason().contains("1 of 5"), result.outages()::toString);
     }
 
     @Test
