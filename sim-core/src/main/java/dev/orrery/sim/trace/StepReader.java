@@ -80,7 +80,7 @@ final class StepReader {
         Map<String, String> state = of(states, node);
         if (step.kind() == TraceKind.CRASH) {
             if (!state.isEmpty()) {
-                step.effects().add(new Effect(Kind.OTHER, "had " + values.text(state)));
+                step.effects().add(new Effect(Kind.OTHER, "last reported " + values.text(state)));
             }
             of(beforeCrash, node).putAll(state);
             state.clear();

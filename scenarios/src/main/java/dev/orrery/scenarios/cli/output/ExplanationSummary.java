@@ -3,6 +3,8 @@ package dev.orrery.scenarios.cli.output;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.reports.wording.RunWording;
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.explain.Ablation;
 import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explain.FailureProbability;
@@ -19,6 +21,7 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.time.Durations;
@@ -62,7 +65,7 @@ public final class ExplanationSummary {
         addFailure();
         SlowOperations slow = explanation.slow();
         if (slow != null) {
-            addSlow(slow);
+            addEvidence(slow);
         }
         Ablation ablation = explanation.ablation();
         if (ablation != null) {
@@ -152,6 +155,20 @@ public final class ExplanationSummary {
                                 : unavailable);
     }
 
+    /** Adds the most loaded servers for a limit on the balance, which no waiting operation explains. */
+    private void addEvidence(SlowOperations slow) {
+        LoadBalance balance = explanation.result().balance();
+        if (balance != null
+                && Metric.measureOf(explanation.signature().check())
+                        .filter(Measure::isBalance)
+                        .isPresent()) {
+            addHeading("Most loaded servers");
+            lines.add(INDENT + "max/mean " + MetricSummary.peaks(balance));
+        } else {
+            addSlow(slow);
+        }
+    }
+
     private void addSlow(SlowOperations slow) {
         addHeading(
                 explanation.signature().check().equals(Refusals.NAME) ? "Rejected operations" : "Waiting operations");
@@ -174,7 +191,9 @@ public final class ExplanationSummary {
                                 MessageFormatter.plain(request.result())));
             }
         }
-        addHeading("Meanwhile");
+        if (!slow.events().isEmpty()) {
+            addHeading("Meanwhile");
+        }
         NodeGrouping.group(slow.events())
                 .forEach(event -> lines.add(INDENT
                         + String.format(

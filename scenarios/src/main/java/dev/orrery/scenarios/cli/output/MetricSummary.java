@@ -169,19 +169,25 @@ final class MetricSummary {
         addFigure(breakdown.statistic() + " parts", String.join(" + ", terms));
     }
 
-    private void addBalance() {
-        LoadBalance balance = result.balance();
-        if (balance == null) {
-            return;
-        }
+    /** Lists the most loaded server for each kind of load. */
+    static String peaks(LoadBalance balance) {
         List<String> peaks = new ArrayList<>();
         for (LoadBalance.Load load : LoadBalance.Load.values()) {
             balance.peak(load)
                     .ifPresent(
                             peak -> peaks.add(balance.label(load) + " " + peak.ratio() + "x (" + peak.server() + ")"));
         }
+        return String.join(", ", peaks);
+    }
+
+    private void addBalance() {
+        LoadBalance balance = result.balance();
+        if (balance == null) {
+            return;
+        }
+        String peaks = peaks(balance);
         if (!peaks.isEmpty()) {
-            addFigure("balance", "max/mean " + String.join(", ", peaks));
+            addFigure("balance", "max/mean " + peaks);
         }
         balance.caveat().ifPresent(caveat -> addFigure("", caveat));
         if (!balance.changes().isEmpty()) {

@@ -164,12 +164,11 @@ public final class SweepSummary {
                         .map(row -> row.kind() + " " + seeds(row))
                         .collect(Collectors.joining(", ")));
         List<FaultTable.Row> pairs =
-                rows.stream().filter(FaultTable.Row::isPair).toList();
-        if (!pairs.isEmpty() && summary.failed() > 0) {
+                rows.stream().filter(row -> row.isPair() && row.failed() > 0).toList();
+        if (!pairs.isEmpty()) {
             addField(
                     "fault pairs",
                     pairs.stream()
-                            .filter(row -> row.failed() > 0)
                             .sorted(Comparator.comparingLong(FaultTable.Row::failed)
                                     .reversed())
                             .limit(MAX_SHOWN)
