@@ -47,6 +47,7 @@ public record BalanceRequest(
     /** Smaller inputs are done before a progress bar would help. */
     private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
 
+    private static final int MAX_MALFORMED_PERCENT = 10;
     private static final String LOG_ADVICE = "use a log that names its servers ($upstream_addr), or add --simulate";
 
     /** Rejects what cannot be reported, before any key is read. */
@@ -103,8 +104,12 @@ public record BalanceRequest(
             boolean ranks,
             String command,
             Function<String, Progress> activities) {
-
         KeyCounts keys = traffic.keys();
+        if (!limits.isEmpty() && 100 * traffic.malformedFraction() > MAX_MALFORMED_PERCENT) {
+            throw new IllegalArgumentException("a threshold cannot be checked, because over " + MAX_MALFORMED_PERCENT
+                    + "% of the requests in " + name
+                    + " are unreadable; run without --threshold to see the first such line, and check --log-format");
+        }
 
         ObservedLoad observed = ObservedLoad.of(chosen, traffic.served());
         List<String> warnings = new ArrayList<>(chosen.warnings());

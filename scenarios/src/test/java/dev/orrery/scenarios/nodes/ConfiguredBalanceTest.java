@@ -212,7 +212,7 @@ final class ConfiguredBalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0", "20, 3"})
+    @CsvSource({"1, 0", "20, 2"})
     void thresholdNeedsAReadableLog(int broken, int exitCode) throws IOException {
         List<String> log = lines(100, i -> i < 100 - broken ? NGINX_LINE.formatted(i) : "GET /a");
         assertEquals(

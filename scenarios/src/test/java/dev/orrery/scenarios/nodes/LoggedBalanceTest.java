@@ -37,7 +37,7 @@ final class LoggedBalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 0", "3, 3", "30, 3"})
+    @CsvSource({"1, 0", "3, 3", "30, 2"})
     void overOnePercentOfUnreadableLinesPreventAPass(int unreadable, int exitCode) throws IOException {
         List<String> log = lines(200, i -> i < unreadable ? "\"GET /hot HTTP/1.1\"" : access(i % 3));
         assertEquals(

@@ -105,7 +105,7 @@ public final class NodeConditions implements Observer {
 
     private void record(long at) {
         BitSet paused = new BitSet();
-        Map<NodeId, BitSet> cut = Map.of();
+        Map<NodeId, BitSet> cut = new TreeMap<>();
         if (simulation != null) {
             List<NodeId> nodes = simulation.nodes();
             nodes.stream().filter(simulation::isPaused).forEach(node -> paused.set(node.index()));

@@ -44,9 +44,8 @@ public final class TrafficReader {
             List<String> notes,
             List<String> warnings,
             List<String> doubts,
-
+            double malformedFraction,
             boolean confirmsPlacement,
-
             Map<String, Long> served) {}
 
     private final NodeGroup group;
@@ -105,16 +104,23 @@ public final class TrafficReader {
         doubts.addAll(filter.doubts());
         // The last line of a live log may be incomplete.
         long tolerated = Math.max(1, keys.requests() / BackendFilter.REQUESTS_PER_STRAY);
-        if (openedLog != null && openedLog.malformed() > tolerated) {
-            doubts.add("the load omits " + Format.count(openedLog.malformed(), "unreadable line")
-                    + "; check --log-format");
+        long malformed = openedLog == null ? 0 : openedLog.malformed();
+        if (malformed > tolerated) {
+            doubts.add("the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format");
         }
         if (keyless > 0) {
             warnings.add("the simulation includes " + Format.count(keyless, "request")
                     + " without a key, but the tables of keys do not");
         }
         warnings.addAll(filter.warnings(0));
-        return new Traffic(keys, notes, warnings, doubts, filter.confirmsPlacement(), filter.served);
+        return new Traffic(
+                keys,
+                notes,
+                warnings,
+                doubts,
+                openedLog == null ? 0 : openedLog.malformedFraction(),
+                filter.confirmsPlacement(),
+                filter.served);
     }
 
     /** Returns whether the log had requests, but only for other servers. */

@@ -232,6 +232,11 @@ public final class RequestReader {
         return filter.jmeter.withoutSamples();
     }
 
+    /** Returns the fraction of the lines with a request that could not be read. */
+    public double malformedFraction() {
+        return unreadable / (double) Math.max(1, unreadable + requests);
+    }
+
     /** Returns the number of lines so far that have a request, but not in the format of the log. */
     public long malformed() {
         return unreadable;
