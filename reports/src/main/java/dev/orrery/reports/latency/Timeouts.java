@@ -32,7 +32,8 @@ final class Timeouts {
     static boolean mayMiss(Threshold threshold, RequestTable table) {
         return threshold.measure().isLatency()
                 && threshold.isUpperLimit()
-                && (!table.unanswered.isEmpty() || withoutDuration(table) > 0)
+                && (!table.unanswered.isEmpty()
+                        || table.sources.stream().anyMatch(source -> source.withoutDuration() > 0))
                 && new Timeouts(table).mayMiss(threshold);
     }
 
@@ -54,11 +55,15 @@ final class Timeouts {
         IntToLongFunction longer = threshold.measure() == Measure.MEAN ? untilNextSuccess() : request -> ENDLESS;
         boolean isOfAll = threshold.f().equals(Threshold.ALL_OPERATIONS);
         List<String> names = isOfAll ? List.of(threshold.f()) : List.copyOf(table.endpoints.keySet());
+        long untimed = IntStream.range(0, table.size())
+                .filter(request -> table.duration(request) < 0
+                        && (isOfAll || names.get(table.endpoint(request)).equals(threshold.f())))
+                .count();
         List<String> missed = new ArrayList<>();
         Grouping grouping = new Grouping(
                 table, request -> timedOut(request) ? longer.applyAsLong(request) : table.duration(request));
         grouping.by(names, isOfAll ? request -> 0 : table::endpoint, (name, latencies) -> {
-            if (!holds(threshold, latencies)) {
+            if (!holds(threshold, latencies, untimed)) {
                 missed.add(name);
             }
         });
@@ -66,17 +71,12 @@ final class Timeouts {
     }
 
     /** Judges a percentile as if the requests without a duration were the slowest. */
-    private boolean holds(Threshold threshold, LatencyDistribution latencies) {
+    private static boolean holds(Threshold threshold, LatencyDistribution latencies, long untimed) {
         if (threshold.measure() != Measure.PERCENTILE || latencies.count() == 0) {
             return threshold.statistic(latencies).map(threshold::holds).orElse(true);
         }
-        double fraction =
-                threshold.quantile().doubleValue() * (1 + withoutDuration(table) / (double) latencies.count());
+        double fraction = threshold.quantile().doubleValue() * (1 + untimed / (double) latencies.count());
         return fraction <= 1 && threshold.holds(BigDecimal.valueOf(latencies.quantile(fraction)));
-    }
-
-    private static long withoutDuration(RequestTable table) {
-        return table.sources.stream().mapToLong(LogSource::withoutDuration).sum();
     }
 
     private boolean timedOut(int request) {

@@ -446,10 +446,19 @@ final class LogAnalysisTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"p95<1s, PASS", "p97<1s, PASS", "p99<1s, INCONCLUSIVE", "mean<1s, INCONCLUSIVE", "p95<5ms, FAIL"})
+    @CsvSource({
+        "p95<1s, PASS",
+        "p97<1s, PASS",
+        "p99<1s, INCONCLUSIVE",
+        "mean<1s, INCONCLUSIVE",
+        "p95<5ms, FAIL",
+        "a:p99<1s, INCONCLUSIVE",
+        "b:p99<1s, PASS"
+    })
     void percentileAssumesThatRequestsWithoutADurationWereSlowest(String threshold, Verdict verdict)
             throws IOException {
-        String log = HEADER + rows(1000, i -> i + (i % 50 == 7 ? ",,500,a,s" : ",10,200,a,s"));
+        String log =
+                HEADER + rows(1000, i -> i + (i % 50 == 7 ? ",,500,a,s" : i % 50 == 8 ? ",10,200,b,s" : ",10,200,a,s"));
 
         assertEquals(verdict, LogReport.of(analysis(log, threshold)).verdict());
     }

@@ -94,7 +94,7 @@ final class ReplayCommand extends Subcommand {
             List<Path> cases = cases();
             int exitCode = cases.isEmpty()
                     ? replayRun(report, output, interruption)
-                    : new SavedCaseReplay(output, report, similar).run(cases, interruption);
+                    : new SavedCaseReplay(run, output, report, similar).run(cases, interruption);
             if (exitCode != ExitCode.INTERRUPTED && json) {
                 output.print(List.of(report.json()));
             }

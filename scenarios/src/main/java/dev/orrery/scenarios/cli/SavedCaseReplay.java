@@ -26,11 +26,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@code orrery replay} of saved cases: runs each again, and reports whether it still fails.
  *
+ * @param root the file or directory that the user gave
  * @param report receives the result of each case
  * @param similar the number of neighbours and of original seeds for a case that passes; null for the default
  */
 record SavedCaseReplay(
-        CommandOutput output, ReplayReport report, @Nullable Integer similar) {
+        Path root,
+        CommandOutput output,
+        ReplayReport report,
+        @Nullable Integer similar) {
 
     /** Runs the cases, and returns the exit code. */
     int run(List<Path> files, Interruption interruption) throws IOException {
@@ -75,8 +79,8 @@ record SavedCaseReplay(
                 + (inapplicable == 1 ? " no longer applies" : " no longer apply")));
     }
 
-    private static String name(Path file) {
-        return String.valueOf(file.getFileName());
+    private String name(Path file) {
+        return String.valueOf(file.equals(root) ? file.getFileName() : root.relativize(file));
     }
 
     private void add(Path file, SavedCase saved, CaseReplay replay) {

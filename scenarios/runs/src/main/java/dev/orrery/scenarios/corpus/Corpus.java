@@ -143,7 +143,7 @@ public final class Corpus {
         List<Path> found = new ArrayList<>(files());
         for (Path directory : entries(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))) {
             for (Path file : new Corpus(directory).filesAtAnyDepth()) {
-                if (savedIn(file).isPresent()) {
+                if (SavedCase.isMeantAsCase(TextFile.read(file))) {
                     found.add(file);
                 }
             }

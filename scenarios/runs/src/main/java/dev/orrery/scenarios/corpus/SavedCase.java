@@ -82,7 +82,10 @@ public record SavedCase(
         List<String> story = Story.of(shrunk.run().trace());
         story.subList(Math.max(0, story.size() - STORY_LINES), story.size())
                 .forEach(line -> text.append(STORY_LINE).append(line).append('\n'));
+        // An edited case may now show another bug, whereas a similar run has the failure of its case.
+        boolean isSimilarRun = !isMeantAsCase(shrunk.original().text());
         Origin origin = Origin.in(shrunk.original().text())
+                .filter(earlier -> earlier.isCurrent() || isSimilarRun)
                 .orElseGet(() -> new Origin(
                         ScenarioWriter.write(shrunk.original().scenario().withExpectedFailure(Optional.empty())),
                         shrunk.originalSeed(),
@@ -106,6 +109,11 @@ public record SavedCase(
     public static String inheriting(Scenario similar, String savedCase) {
         String text = ScenarioWriter.write(similar);
         return text + Origin.in(savedCase).map(origin -> origin.comments(text)).orElse("");
+    }
+
+    /** Returns whether a text has any part of a case's header, even if it is not valid. */
+    static boolean isMeantAsCase(String text) {
+        return text.lines().anyMatch(line -> line.matches("# (check|signature|digest): .*"));
     }
 
     private static void comment(StringBuilder text, String key, String value) {

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** The facts that releases before 0.5.0 stored only as text. These patterns describe old files, so they do not follow changes of the wording. */
 final class EarlierResults {
     private static final Pattern OVERLAP = Pattern.compile("(.+?)(?: both| all)? called themselves (\\w+)(.*)");
-    private static final Pattern COMMAND = Pattern.compile("orrery run (\\S+) --seed \\w+([^\\\\]*)");
+    private static final Pattern COMMAND = Pattern.compile("orrery run (\\S+) --seed \\w+([^\\\\\"]*)");
     private static final Pattern WORD = Pattern.compile("'[^']*'|\\S+");
 
     private EarlierResults() {}
