@@ -4,6 +4,7 @@ import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,19 +174,15 @@ public final class NodeConditions implements Observer {
         }
         long begin = Math.max(from, period.from());
         long end = Math.min(to, period.to());
-        // Whatever held for most of that time held in its middle.
-        Snapshot typical = snapshots.stream()
-                .filter(each -> each.at() <= begin + (end - begin) / 2)
-                .reduce((earlier, later) -> later)
-                .orElseThrow();
-        long running = group.stream().filter(typical::isRunning).count();
+        int running =
+                mostlyAtMost(each -> group.stream().filter(each::isRunning).count(), quorum, begin, end);
         if (running < quorum) {
             String stopped = stopped(group, begin, end);
             return (running == 0 ? "none" : "only " + running) + " of " + group.size() + " servers "
                     + (running > 1 ? "were" : "was") + " running"
                     + (stopped.isEmpty() ? "" : ": " + stopped);
         }
-        int part = typical.largestPart(group);
+        int part = mostlyAtMost(each -> each.largestPart(group), quorum - 1, begin, end);
         return (part == 1 ? "no two of " : "only " + part + " of ") + group.size() + " servers could reach each other "
                 + span(period, to);
     }
@@ -193,6 +191,12 @@ public final class NodeConditions implements Observer {
     public boolean isCutOff(NodeId node, Collection<NodeId> group, int quorum, long from, long to) {
         Predicate<Snapshot> condition = each -> each.isRunning(node) && each.reachedBy(node, group) < quorum;
         return isMost(longest(condition, from, to), from, to);
+    }
+
+    /** Returns the lowest number, up to a maximum, that a count did not exceed for most of a period. */
+    private int mostlyAtMost(ToLongFunction<Snapshot> count, int max, long from, long to) {
+        return Bisection.first(
+                max, limit -> isMost(longest(each -> count.applyAsLong(each) <= limit, from, to), from, to));
     }
 
     private static boolean isMost(Period period, long from, long to) {

@@ -90,7 +90,7 @@ final class FaultImpactTest {
         RunResult result = run("""
                 system: {name: raft-kv, nodes: 5}
                 workload: {name: register, rate: 20/s}
-                faults: [{kill: [n1, n2, n3], at: 1s}, {kill: n4, at: 1200ms}]
+                faults: [{kill: [n1, n2, n3], at: 1s}, {kill: n4, at: 1200ms}, {pause: n5, at: 2s, for: 1100ms}]
                 """);
 
         assertTrue(result.outages().get(0).reason().contains("1 of 5"), result.outages()::toString);
