@@ -40,7 +40,7 @@ enum WritingCommand {
             "maelstrom -w broadcast --bin IN --node-count 1 --time-limit 1 --seed 7 --out ~/out",
             "node.wasm",
             "maelstrom-broadcast.yaml"),
-    MUTANTS("mutants --mutant P02 --seeds 1 --hunt IN --out ~/out", "pass.yaml", "mutants/mutants.json"),
+    MUTANTS("mutants --mutant P02 --seeds 1 --hunt IN --out ~/out", "paxos.yaml", "mutants/mutants.json"),
     GALLERY("gallery --out ~/out", "", "latency.png");
 
     final String line;
@@ -81,6 +81,9 @@ enum WritingCommand {
                 duration: 1s
                 workload: {name: register, clients: 1, rate: 10/s, mix: {read: 1, write: 1}}
                 """);
+        Files.writeString(
+                directory.resolve("paxos.yaml"),
+                "{name: paxos, system: {name: multi-paxos-kv, nodes: 3}, duration: 1s, workload: {name: register}}");
         Path fail = Files.writeString(
                 directory.resolve("fail.yaml"), Brittle.text("throw").replace("brittle-throw", "fail"));
         Files.writeString(
