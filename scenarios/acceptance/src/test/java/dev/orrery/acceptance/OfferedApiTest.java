@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Code for a released version works with this one, both as source and compiled. The directory {@code api} has a file for each release with the
  * {@link Signatures} that it added. Those files never change. {@code next.txt} lists the additions since then, so that a review shows each of them.
  * The types in a release's {@code -experimental} file have the same guarantee, but need not be marked as stable.
+ * A new member that is marked {@code INTERNAL} is not listed, but a released member is checked whatever its mark.
  */
 final class OfferedApiTest {
     private static final Path FILES = Path.of("api");
@@ -102,7 +103,7 @@ final class OfferedApiTest {
     void additionsToTheApiAreListed(Status status, String file) throws IOException {
         StringBuilder additions = new StringBuilder();
         MARKED.forEach((name, type) -> {
-            Set<String> lines = Signatures.of(type);
+            Set<String> lines = Signatures.offered(type);
             lines.removeAll(RELEASED.getOrDefault(name, Set.of()));
             if (status(type) == status && !lines.isEmpty()) {
                 additions.append(name).append('\n');
@@ -130,7 +131,7 @@ final class OfferedApiTest {
                 Stream.of(type.getDeclaredClasses())
                         .filter(nested -> Modifier.isPublic(nested.getModifiers()))
                         .map(Class::getName),
-                Signatures.of(type).stream()
+                Signatures.offered(type).stream()
                         .flatMap(line -> TYPE.matcher(line).results())
                         .map(MatchResult::group));
     }

@@ -1,5 +1,6 @@
 package dev.orrery.acceptance;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
@@ -9,6 +10,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -27,8 +29,20 @@ final class Signatures {
 
     private Signatures() {}
 
-    /** Returns the lines of a public type. */
+    /** Returns all lines of a public type. They include internal methods and fields, because the releases up to 0.5.0 offered such members. */
     static Set<String> of(Class<?> type) {
+        return of(type, member -> true);
+    }
+
+    /** Returns the lines for a new release's list, which omits the methods and fields that are marked {@code INTERNAL}. */
+    static Set<String> offered(Class<?> type) {
+        return of(type, member -> {
+            API mark = member.getAnnotation(API.class);
+            return mark == null || mark.status() != API.Status.INTERNAL;
+        });
+    }
+
+    private static Set<String> of(Class<?> type, Predicate<AnnotatedElement> isListed) {
         Set<String> lines = new TreeSet<>();
         lines.add(type.isInterface() ? "interface" : type.isEnum() ? "enum" : type.isRecord() ? "record" : "class");
         addSupertypes(type, lines);
@@ -38,7 +52,10 @@ final class Signatures {
             lines.add("can be extended");
         }
         for (Field field : type.getFields()) {
-            lines.add(isStatic(field.getModifiers()) + field.getGenericType().getTypeName() + " " + field.getName());
+            if (isListed.test(field)) {
+                lines.add(
+                        isStatic(field.getModifiers()) + field.getGenericType().getTypeName() + " " + field.getName());
+            }
         }
         for (Constructor<?> constructor : type.getDeclaredConstructors()) {
             if (isVisible(constructor, isOpen) && !constructor.isAnnotationPresent(API.class)) {
@@ -48,6 +65,8 @@ final class Signatures {
         Stream.concat(Stream.of(type.getMethods()), Stream.of(type.getDeclaredMethods()))
                 .filter(method -> isVisible(method, isOpen) && !method.isBridge())
                 .filter(method -> method.getDeclaringClass() != Object.class)
+                // A mark cannot hide a method that users have to implement.
+                .filter(method -> isListed.test(method) || (isOpen && Modifier.isAbstract(method.getModifiers())))
                 .forEach(method -> addMethod(method, isOpen, lines));
         return lines;
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,12 +57,77 @@ final class SignaturesTest {
         assertEquals(List.of(), breaks(OpaqueReply.class, Reply.class));
     }
 
+    @Test
+    void newListOmitsInternalMethodsAndFields() {
+        assertEquals(
+                Set.of("interface", "can be extended", "static int OFFERED", "int offered()", "int experimental()"),
+                Signatures.offered(WithInternals.class));
+        assertEquals(
+                List.of(),
+                Signatures.breaks(Signatures.offered(WithInternals.class), Signatures.of(WithoutInternals.class)));
+    }
+
+    @Test
+    void releasedInternalMembersAreStillChecked() {
+        Set<String> released = Set.of("int internal()", "static int INTERNAL");
+        assertEquals(List.of(), Signatures.breaks(released, Signatures.of(WithInternals.class)));
+        assertEquals(
+                List.of("lacks: int internal()", "lacks: static int INTERNAL"),
+                breaks(WithInternals.class, WithoutInternals.class));
+    }
+
+    @Test
+    void internalMarkDoesNotHideAnAbstractMethod() {
+        assertEquals(Signatures.of(WithAbstractInternal.class), Signatures.offered(WithAbstractInternal.class));
+        assertEquals(
+                List.of("asks for more: must implement int internal()"),
+                breaks(OpenReply.class, WithAbstractInternal.class));
+    }
+
     private static List<String> breaks(Class<?> released, Class<?> changed) {
         return Signatures.breaks(
                 Signatures.of(released),
                 Signatures.of(changed).stream()
                         .map(line -> line.replace(changed.getName(), released.getName()))
                         .collect(Collectors.toSet()));
+    }
+
+    public interface WithInternals {
+        int OFFERED = 1;
+
+        @API(status = API.Status.INTERNAL)
+        int INTERNAL = 2;
+
+        default int offered() {
+            return OFFERED;
+        }
+
+        @API(status = API.Status.EXPERIMENTAL)
+        default int experimental() {
+            return OFFERED;
+        }
+
+        @API(status = API.Status.INTERNAL)
+        default int internal() {
+            return INTERNAL;
+        }
+    }
+
+    public interface WithoutInternals {
+        int OFFERED = 1;
+
+        default int offered() {
+            return OFFERED;
+        }
+
+        default int experimental() {
+            return OFFERED;
+        }
+    }
+
+    public interface WithAbstractInternal {
+        @API(status = API.Status.INTERNAL)
+        int internal();
     }
 
     public record Range(int from, int to) {}
