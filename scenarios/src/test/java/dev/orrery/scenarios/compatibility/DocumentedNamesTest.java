@@ -27,9 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The reference has every released command, option, exit code, scenario key and JSON field. */
 final class DocumentedNamesTest {
     /** Commands that print fields which the lists of the releases do not reach. */
-    private static final List<String> MORE_COMMANDS = List.of(
-            "sweep small.yaml --seeds 2 --hunt --out out/ --json",
-            "balance -n @shop.cfg -k after.log.gz --no-charts --out out/ --json");
+    private static final List<String> MORE_COMMANDS = List.of();
 
     @Test
     void releasedOptionsAndExitCodesAreInTheSectionOfTheirCommand() throws IOException {
@@ -117,7 +115,11 @@ final class DocumentedNamesTest {
     private static Map<String, Set<String>> releasedFields() {
         Map<String, Set<String>> commands = new TreeMap<>();
         MORE_COMMANDS.forEach(command -> commands.put(command, new TreeSet<>()));
-        for (String list : List.of("offered-fields.txt", "offered-fields-0.3.0.txt", "offered-fields-0.4.0.txt")) {
+        for (String list : List.of(
+                "offered-fields.txt",
+                "offered-fields-0.3.0.txt",
+                "offered-fields-0.4.0.txt",
+                "offered-fields-0.5.0.txt")) {
             for (String paragraph : TextFile.resource(OfferedWords.class, list).split("\n\n", -1)) {
                 List<String> lines = paragraph.lines().toList();
                 commands.computeIfAbsent(lines.get(0), first -> new TreeSet<>()).addAll(lines.subList(1, lines.size()));
@@ -127,8 +129,7 @@ final class DocumentedNamesTest {
     }
 
     private static JsonNode run(String[] words, Path directory) throws IOException {
-        ReleasedFiles files = ReleasedFiles.copy("v1-82eb8785", directory);
-        Files.writeString(directory.resolve("shop.cfg"), "backend shop\nserver s1 a:1\nserver s2 a:2\n");
+        ReleasedFiles files = ReleasedFiles.copy("v1-b2e9c141", directory);
         Outcome outcome = files.run(words);
         assertFalse(outcome.out().isEmpty(), outcome::err);
         return JsonMapper.shared().readTree(outcome.out());

@@ -30,11 +30,13 @@ final class OfferedFieldsTest {
         return Stream.of(
                         read("offered-fields.txt", "v1-4c7c561a"),
                         read("offered-fields-0.3.0.txt", "v1-bb514a2f"),
-                        read("offered-fields-0.4.0.txt", "v1-82eb8785"))
+                        read("offered-fields-0.4.0.txt", "v1-82eb8785"),
+                        read("offered-fields-0.5.0.txt", "v1-b2e9c141"))
                 .flatMap(commands -> commands);
     }
 
-    private static Stream<Arguments> read(String list, String release) throws IOException {
+    /** Returns the release, the command and the remaining lines for each paragraph of a list. */
+    static Stream<Arguments> read(String list, String release) throws IOException {
         try (InputStream file = Objects.requireNonNull(OfferedFieldsTest.class.getResourceAsStream(list))) {
             return Stream.of(new String(file.readAllBytes(), StandardCharsets.UTF_8).split("\n\n", -1))
                     .map(paragraph -> paragraph.lines().toList())

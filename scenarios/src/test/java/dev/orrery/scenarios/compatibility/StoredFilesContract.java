@@ -48,9 +48,12 @@ abstract class StoredFilesContract {
 
     @Test
     void indexListsComparisonsStudiesAndSweeps() throws IOException {
+        // Since 0.5.0, a sweep has a report that the index links to. An older sweep is summarized in the index.
+        String report = "runs/fsync/expect=pass/sweep/0x0..0x1/report.html";
+        String sweep = Files.exists(files.path(report)) ? report : "fsynced-data-durable: 2 seeds";
         files.succeeds("report", ".");
         String index = Files.readString(files.path("index.html"));
-        for (String shown : List.of("small/compare", "runs/rings", "fsynced-data-durable: 2 seeds")) {
+        for (String shown : List.of("small/compare", "runs/rings", sweep)) {
             assertTrue(index.contains(shown), shown);
         }
     }
