@@ -77,6 +77,7 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
                 List.of(period("before", before), period("after", after)),
                 rows -> List.of(totals(), LogTables.limited(endpointTable(), rows)),
                 plot.hasData() ? List.of(plot) : List.of(),
+                List.of(),
                 Stream.concat(before.sources.stream(), after.sources.stream()).toList(),
                 notes,
                 this::json);

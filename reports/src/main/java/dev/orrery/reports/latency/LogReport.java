@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param findings sentences, with the most important first
  * @param tables creates the tables with a maximum number of rows
+ * @param fileOnlyPlots the charts that are written as files, but are not in the HTML report
  * @param notes what was skipped, assumed or missing
  */
 public record LogReport(
@@ -44,6 +45,7 @@ public record LogReport(
         List<Fact> facts,
         IntFunction<List<Table>> tables,
         List<Plot> plots,
+        List<Plot> fileOnlyPlots,
         List<LogSource> sources,
         List<String> notes,
         Supplier<String> json) {
@@ -52,7 +54,8 @@ public record LogReport(
 
     /** Returns the report on one log. */
     public static LogReport of(LogAnalysis log) {
-        return of(log, new LogPlots(log).all());
+        LogPlots plots = new LogPlots(log);
+        return of(log, plots.all(), plots.fileOnly());
     }
 
     /** Returns the report on a recorded history, whose charts also show its faults. */
@@ -60,10 +63,10 @@ public record LogReport(
         RequestTable table = new RequestTable();
         table.read(name, recorded);
         HistoryPlots plots = HistoryPlots.of(recorded.history(), HistoryFaults.frame(recorded.history()));
-        return of(new LogAnalysis(table, thresholds, null), plots.all());
+        return of(new LogAnalysis(table, thresholds, null), plots.all(), List.of());
     }
 
-    private static LogReport of(LogAnalysis log, List<Plot> plots) {
+    private static LogReport of(LogAnalysis log, List<Plot> plots, List<Plot> fileOnlyPlots) {
         List<String> findings = new LogFindings(log).all();
         List<RunResult.Threshold> thresholds = log.thresholds.stream()
                 .map(threshold -> LogThresholds.check(threshold, log))
@@ -75,6 +78,7 @@ public record LogReport(
                 facts(log),
                 rows -> new LogTables(log, rows).all(),
                 plots,
+                fileOnlyPlots,
                 log.sources,
                 log.notes(),
                 () -> toJson(log, findings, thresholds));
@@ -151,7 +155,9 @@ public record LogReport(
         try (Draft draft = Draft.begin(directory, OutputKind.LATENCY)) {
             draft.write(RunFolder.REPORT, LogPage.html(this, command));
             if (charts) {
-                PlotFiles.write(draft, PlotFiles.of(plots, Figure.WIDTH));
+                List<Plot> all =
+                        Stream.concat(plots.stream(), fileOnlyPlots.stream()).toList();
+                PlotFiles.write(draft, PlotFiles.of(all, Figure.WIDTH));
             }
             draft.replaceResult();
         }
