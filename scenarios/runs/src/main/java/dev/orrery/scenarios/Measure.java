@@ -206,10 +206,10 @@ public enum Measure {
                     : new BigDecimal(value.substring(0, value.length() - suffix.length()));
         }
 
-        /** Formats a measured value as a string. */
+        /** Formats a measured value as a string. A duration is rounded to nanoseconds. */
         public String text(BigDecimal value) {
             return this == NANOSECONDS
-                    ? Durations.format(value.longValueExact())
+                    ? Durations.format(value.setScale(0, RoundingMode.HALF_UP).longValue())
                     : value.stripTrailingZeros().toPlainString() + suffix;
         }
 

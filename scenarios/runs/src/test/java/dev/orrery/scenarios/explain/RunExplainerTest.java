@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.brittle.Brittle;
 import dev.orrery.scenarios.explain.Ablation.Pair;
 import dev.orrery.scenarios.explain.Ablation.Single;
@@ -13,13 +14,17 @@ import dev.orrery.scenarios.explain.FailureProbability.Turn;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RunExplainerTest {
     private static final RunExplainer EXPLAINING = new RunExplainer(4, 5, false, Progress.NONE);
@@ -241,5 +246,34 @@ final class RunExplainerTest {
                         .map(fault -> fault.without().get(0).verdict())
                         .toList(),
                 "seed 0");
+    }
+
+    /** A latency range gives outages of odd and even lengths in nanoseconds, and the explanation halves them. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4})
+    void outageOfAnyLengthIsExplained(long seed) {
+        Subject subject = Brittle.read("""
+                name: jitter
+                system: {name: raft-kv, nodes: 3}
+                duration: 4s
+                warm-up: 1s
+                network: {latency: 1ms..5ms}
+                workload: {name: register, rate: 50/s}
+                faults: [{kill: {target: leader, restart-after: 1s}, at: 2s}]
+                """);
+        Explanation explanation = EXPLAINING.explain(subject, new Seed(seed)).orElseThrow();
+        Ablation ablation = Objects.requireNonNull(explanation.ablation());
+        assertTrue(ablation.faults().get(0).necessary(), "seed " + seed);
+    }
+
+    @Test
+    void anyDurationIsFormattedToTheNearestNanosecond() {
+        RandomStream random = new RandomStream(1);
+        Measure.Unit unit = Measure.Unit.NANOSECONDS;
+        for (int i = 0; i < 200; i++) {
+            long tenths = random.below(1L << (1 + random.below(50)));
+            BigDecimal value = BigDecimal.valueOf(tenths, 1);
+            assertEquals(BigDecimal.valueOf((tenths + 5) / 10), unit.parse(unit.rounded(value)), "seed 1: " + value);
+        }
     }
 }
