@@ -126,7 +126,8 @@ final class Proxy implements Server {
         long percent = options.get(ProxyOptions.NON_IDEMPOTENT);
         boolean isSentOnce = options.get(ProxyOptions.RETRY_ON).equals("refused")
                 || (percent > 0 && host.random().below(100) < percent);
-        dispatch(new Exchange(request, hash, isSentOnce, reply, new ArrayList<>()));
+        Exchange exchange = new Exchange(request, hash, isSentOnce, reply, new ArrayList<>());
+        dispatch(exchange, choose(exchange));
     }
 
     @Override
@@ -140,9 +141,12 @@ final class Proxy implements Server {
         }
     }
 
-    private void dispatch(Exchange exchange) {
+    private @Nullable Upstream choose(Exchange exchange) {
         reload();
-        Upstream server = policy.choose(exchange.hash(), exchange.tried());
+        return policy.choose(exchange.hash(), exchange.tried());
+    }
+
+    private void dispatch(Exchange exchange, @Nullable Upstream server) {
         if (server == null) {
             exchange.reply().with(new Unavailable("no server is available"));
         } else if (server.isFull()) {
@@ -172,7 +176,12 @@ final class Proxy implements Server {
         NavigableMap<Long, Exchange> own = queue(server.config.name());
         boolean isUp = server.isAvailable() && isInPool(server);
         while (!own.isEmpty() && !(isUp && server.isFull())) {
-            dispatch(own.pollFirstEntry().getValue());
+            Upstream next = choose(own.firstEntry().getValue());
+            if (next != null && next.isFull() && next.config.name().equals(server.config.name())) {
+                // The placement has no failover, so the requests keep their order and their timeouts.
+                break;
+            }
+            dispatch(own.pollFirstEntry().getValue(), next);
         }
         while (isUp && !server.isFull() && !queue(ANY_SERVER).isEmpty()) {
             connect(queue(ANY_SERVER).pollFirstEntry().getValue(), server);
@@ -280,7 +289,7 @@ final class Proxy implements Server {
                 new Attempt(exchange, server).send();
             } else {
                 addLoad(server, -1);
-                dispatch(exchange);
+                dispatch(exchange, choose(exchange));
             }
         }
 

@@ -2,9 +2,14 @@ package dev.orrery.scenarios.library;
 
 import static dev.orrery.scenarios.library.RecoveryRuns.sent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.request.Request;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the load balancer with restarts and network faults. */
 final class ProxyRecoveryTest {
@@ -58,5 +63,34 @@ final class ProxyRecoveryTest {
         """);
 
         assertEquals(0, run.backends().get(0).failures(), "seed 1");
+    }
+
+    /** With or without failover, a request waits at most 200ms in the queue and 200ms for a response. */
+    @ParameterizedTest
+    @ValueSource(strings = {"redis", "kafka", "ring", "modulo"})
+    void requestForAFullServerThatIsDownEndsWithinItsTimeouts(String placement) {
+        for (int seed = 1; seed <= 6; seed++) {
+            RandomStream random = new RandomStream(seed);
+            String text = """
+                    system:
+                      name: load-balancer
+                      nodes: 2
+                      options: {policy: hash, placement: %s, %s, timeout: 200ms, retries: 0, servers: "a max-conns=%s, b"}
+                    duration: 3s
+                    workload: {name: requests, rate: %s/s, keys: 100, timeout: 2s}
+                    faults: [{pause: n1, at: 200ms, for: 2s}]
+                    """.formatted(
+                            placement,
+                            seed % 2 == 0 ? "rules: nginx" : "rules: haproxy, check-interval: 100ms",
+                            1 + random.below(4),
+                            100 + random.below(100));
+
+            long longest = RecoveryRuns.run(seed, text).requests().ledger().due().stream()
+                    .mapToLong(Request::latency)
+                    .max()
+                    .orElseThrow();
+
+            assertTrue(longest >= 200_000_000 && longest <= 410_000_000, "seed " + seed + ": " + longest);
+        }
     }
 }
