@@ -47,23 +47,33 @@ final class LockQueue {
         return count;
     }
 
-    /** Returns the transactions that a request waits for: holders, and those before it in the queue. */
-    Set<TransactionId> blockers(Request request) {
-        Set<TransactionId> blockers = new TreeSet<>();
-        for (Map.Entry<TransactionId, LockMode> holder : holders.entrySet()) {
-            if (request.conflicts(holder.getKey(), holder.getValue())) {
-                blockers.add(holder.getKey());
+    /** Returns the transactions that the request at an index waits for: holders, and those before it in the queue. */
+    Set<TransactionId> blockers(int place) {
+        return new TreeSet<>(blockers(place, 0, Integer.MAX_VALUE));
+    }
+
+    /** Returns at most {@code limit} blockers. If {@code from} is positive, it omits the holders and the requests before that index. */
+    List<TransactionId> blockers(int place, int from, int limit) {
+        Request request = waiting.get(place);
+        List<TransactionId> blockers = new ArrayList<>();
+        if (from == 0) {
+            for (Map.Entry<TransactionId, LockMode> holder : holders.entrySet()) {
+                if (blockers.size() < limit && request.conflicts(holder.getKey(), holder.getValue())) {
+                    blockers.add(holder.getKey());
+                }
             }
         }
-        for (Request earlier : waiting) {
-            if (earlier.equals(request)) {
-                break;
-            }
+        for (int i = from; i < place && blockers.size() < limit; i++) {
+            Request earlier = waiting.get(i);
             if (request.conflicts(earlier.transaction(), earlier.mode())) {
                 blockers.add(earlier.transaction());
             }
         }
         return blockers;
+    }
+
+    boolean isBlocked(int place) {
+        return !blockers(place, 0, 1).isEmpty();
     }
 
     /** Returns the state as a value that snapshots can contain. */

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * The locks of a server, and the transactions that wait for them.
  *
  * <p>Requests for an object are granted in their order, so that none waits forever. A transaction that has a lock and asks for a stronger mode
- * goes before those that have none, since they wait for it. The policy against deadlocks applies to a request when it comes, and again
- * whenever the lock changes hands or becomes stronger, since then it waits for other transactions.
+ * goes before those that have none, since they wait for it. The policy against deadlocks applies to each request, and to the requests
+ * that it overtakes. A release makes no transaction wait for a further transaction, so it cannot cause a deadlock.
  */
 public final class LockTable {
     private final DeadlockPolicy policy;
@@ -96,7 +96,7 @@ public final class LockTable {
         }
         Request request = new Request(transaction, wanted, held != null);
         queue.waiting.add(place, request);
-        boolean granted = queue.blockers(request).isEmpty();
+        boolean granted = !queue.isBlocked(place);
         if (granted) {
             grant(queue, request);
         }
@@ -116,29 +116,44 @@ public final class LockTable {
     }
 
     /**
-     * Grants what can be granted, and applies the policy to what still waits.
+     * Grants what can be granted, and applies the policy to the waits that may be new.
      *
      * @param latest the request for which this is called; null if a lock was released
      */
     private void update(LockQueue queue, @Nullable Request latest) {
+        boolean needsPolicy = needsPolicy(latest);
+        // A cycle can pass through any waiter. Otherwise, a request affects only the requests behind it.
+        boolean isAffected = policy.isDetection() || (latest != null && latest.isUpgrade());
         for (int i = 0; i < queue.waiting.size(); i++) {
             Request request = queue.waiting.get(i);
+            isAffected |= request.equals(latest);
             if (victims.containsKey(request.transaction())) {
                 continue;
             }
-            Set<TransactionId> blockers = queue.blockers(request);
-            if (blockers.isEmpty()) {
+            if (!queue.isBlocked(i)) {
                 grant(queue, request);
                 i--;
-            } else if (rules.appliesPolicyToQueue()) {
-                apply(queue.object, request, blockers);
-            } else if (request.equals(latest)) {
+                if (latest == null) {
+                    granted.add(new Granted(request.transaction(), queue.object));
+                }
+            } else if (needsPolicy && isAffected && rules.appliesPolicyToQueue()) {
+                int before = victims.size();
+                apply(queue.object, request, queue.blockers(i));
+                needsPolicy = victims.size() == before || needsPolicy(latest);
+            } else if (needsPolicy && request.equals(latest)) {
+                Set<TransactionId> blockers = queue.blockers(i);
                 blockers.retainAll(queue.holders.keySet());
                 if (!blockers.isEmpty()) {
                     apply(queue.object, request, blockers);
                 }
             }
         }
+    }
+
+    /** Returns whether a request can cause an abort. Every new cycle contains the requester, so one search rules out all deadlocks. */
+    private boolean needsPolicy(@Nullable Request latest) {
+        return latest != null
+                && !(policy.isDetection() && cycle(latest.transaction()).isEmpty());
     }
 
     private void apply(Object object, Request request, Set<TransactionId> blockers) {
@@ -164,7 +179,7 @@ public final class LockTable {
             case DETECT, PROBES -> {
                 // One request can close several cycles.
                 List<TransactionId> cycle = cycle(transaction);
-                while (!victims.containsKey(transaction) && !prepared.containsAll(cycle)) {
+                while (!prepared.containsAll(cycle)) {
                     TransactionId youngest = cycle.stream()
                             .filter(member -> !prepared.contains(member))
                             .max(TransactionId::compareTo)
@@ -188,13 +203,15 @@ public final class LockTable {
         }
     }
 
-    /** Returns a cycle of transactions that wait for each other, beginning with this one; empty if there is none. */
+    /** Returns a cycle of transactions that wait for each other, starting with this one; empty if there is none without a victim. */
     private List<TransactionId> cycle(TransactionId from) {
-        Map<TransactionId, @Nullable TransactionId> reachedFrom = new TreeMap<>();
+        Map<TransactionId, @Nullable TransactionId> reachedFrom = new LinkedHashMap<>();
+        Map<Object, int[]> visited = new LinkedHashMap<>();
         Deque<TransactionId> left = new ArrayDeque<>(List.of(from));
-        while (!left.isEmpty()) {
+        while (!left.isEmpty() && !victims.containsKey(from)) {
             TransactionId next = left.remove();
-            for (TransactionId blocker : waitsFor(next)) {
+            // The first visit skips the locks of `from` itself, which later visits must find.
+            for (TransactionId blocker : waitsFor(next, next.equals(from) ? new LinkedHashMap<>() : visited)) {
                 if (blocker.equals(from)) {
                     List<TransactionId> cycle = new ArrayList<>();
                     for (TransactionId member = next; member != null; member = reachedFrom.get(member)) {
@@ -227,9 +244,9 @@ public final class LockTable {
     public Map<TransactionId, Set<TransactionId>> waitsFor() {
         Map<TransactionId, Set<TransactionId>> edges = new TreeMap<>();
         for (LockQueue queue : queues.values()) {
-            for (Request request : queue.waiting) {
-                edges.computeIfAbsent(request.transaction(), first -> new TreeSet<>())
-                        .addAll(queue.blockers(request));
+            for (int i = 0; i < queue.waiting.size(); i++) {
+                edges.computeIfAbsent(queue.waiting.get(i).transaction(), first -> new TreeSet<>())
+                        .addAll(queue.blockers(i));
             }
         }
         return edges;
@@ -237,14 +254,23 @@ public final class LockTable {
 
     /** Returns the transactions that this one waits for. */
     public Set<TransactionId> waitsFor(TransactionId transaction) {
-        Set<TransactionId> blockers = new TreeSet<>();
+        return new TreeSet<>(waitsFor(transaction, new LinkedHashMap<>()));
+    }
+
+    /** Returns the blockers that a search has yet to visit, oldest first. {@code visited} has the search's queue index by object and mode. */
+    private List<TransactionId> waitsFor(TransactionId transaction, Map<Object, int[]> visited) {
+        List<TransactionId> blockers = new ArrayList<>();
         for (Object object : objects.getOrDefault(transaction, Collections.emptySet())) {
             LockQueue queue = Objects.requireNonNull(queues.get(object));
             int place = queue.place(transaction);
             if (place >= 0) {
-                blockers.addAll(queue.blockers(queue.waiting.get(place)));
+                int[] byMode = visited.computeIfAbsent(object, first -> new int[LockMode.values().length]);
+                int mode = queue.waiting.get(place).mode().ordinal();
+                blockers.addAll(queue.blockers(place, byMode[mode], Integer.MAX_VALUE));
+                byMode[mode] = Math.max(byMode[mode], place);
             }
         }
+        Collections.sort(blockers);
         return blockers;
     }
 
@@ -269,7 +295,7 @@ public final class LockTable {
             if (queue.isEmpty()) {
                 queues.remove(object);
             }
-            grantNext(object, queue);
+            update(queue, null);
             finish();
         }
     }
@@ -301,17 +327,7 @@ public final class LockTable {
             if (queue.isEmpty()) {
                 queues.remove(object);
             } else if (rules.wakesAfterAbort() || !victims.containsKey(transaction)) {
-                grantNext(object, queue);
-            }
-        }
-    }
-
-    private void grantNext(Object object, LockQueue queue) {
-        List<Request> before = List.copyOf(queue.waiting);
-        update(queue, null);
-        for (Request request : before) {
-            if (!queue.waiting.contains(request)) {
-                granted.add(new Granted(request.transaction(), object));
+                update(queue, null);
             }
         }
     }

@@ -9,10 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Surprising cases of the lock table. The number of a transaction is its age: t#1 is the oldest. */
 final class LockTableTest implements LockTable.Listener {
@@ -115,5 +118,34 @@ final class LockTableTest implements LockTable.Listener {
 
         assertEquals(EXCLUSIVE, table.held(transaction(2), "a"));
         assertEquals(List.of("t#2 has a"), told);
+    }
+
+    /** The lookups of the locked object count the transactions that deadlock searches visit. */
+    @ParameterizedTest
+    @EnumSource(DeadlockPolicy.class)
+    void requestVisitsEachWaiterOnceAndReleaseVisitsNone(DeadlockPolicy policy) {
+        int[] lookups = {0};
+        Object key = new Object() {
+            @Override
+            public boolean equals(@Nullable Object other) {
+                return this == other;
+            }
+
+            @Override
+            public int hashCode() {
+                lookups[0]++;
+                return 0;
+            }
+        };
+        RandomStream random = new RandomStream(1);
+        LockTable table = table(policy);
+        for (int age = 0; age < 100; age++) {
+            lookups[0] = 0;
+            table.acquire(transaction(age), key, random.pick(List.of(LockMode.values())));
+            assertTrue(lookups[0] <= 2 * age + 5, "seed 1: " + lookups[0] + " lookups behind " + age);
+        }
+        lookups[0] = 0;
+        List.copyOf(table.transactions()).forEach(table::release);
+        assertTrue(lookups[0] <= 300, "seed 1: " + lookups[0] + " lookups");
     }
 }
