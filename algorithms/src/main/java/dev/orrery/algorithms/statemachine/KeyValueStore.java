@@ -11,7 +11,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,8 @@ public final class KeyValueStore implements StateMachine {
     public static final List<String> OPERATIONS = List.of("read", "write", "cas", "delete");
 
     private final Map<@Nullable Object, Object> values = new LinkedHashMap<>();
+    /** An index for range reads. It is empty until the first range read, so that other workloads do not pay for it. */
+    private final NavigableMap<@Nullable Object, Object> sorted = new TreeMap<>(KeyRange.ORDER);
 
     /** Whether an operation never changes the state. */
     public static boolean isRead(String f) {
@@ -79,7 +83,10 @@ public final class KeyValueStore implements StateMachine {
     /** Returns the value of a key, or the rows of a range of keys. */
     private @Nullable Object read(@Nullable Object key) {
         KeyRange range = KeyRange.of(key);
-        return range == null ? values.get(key) : range.rows(values);
+        if (range != null && sorted.isEmpty()) {
+            sorted.putAll(values);
+        }
+        return range == null ? values.get(key) : range.rows(range.within(sorted));
     }
 
     private @Nullable Object execute(List<?> steps) {
@@ -118,12 +125,16 @@ public final class KeyValueStore implements StateMachine {
     @Override
     public void restore(byte[] snapshot) {
         values.clear();
+        sorted.clear();
         ByteReader.readAll(snapshot, in -> {
             in.forEach(() -> write(in.getValue(), in.getValue()));
         });
     }
 
     private @Nullable Object write(@Nullable Object key, @Nullable Object value) {
+        if (!sorted.isEmpty()) {
+            sorted.compute(key, (same, before) -> value);
+        }
         if (value == null) {
             values.remove(key);
         } else {

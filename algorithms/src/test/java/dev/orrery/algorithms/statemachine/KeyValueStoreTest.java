@@ -6,8 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.sim.history.CompareAndSet;
+import dev.orrery.sim.history.KeyRange;
+import dev.orrery.sim.random.RandomStream;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class KeyValueStoreTest {
@@ -78,5 +82,31 @@ final class KeyValueStoreTest {
         assertNull(store.apply("append", 1L, 1L));
         assertNull(store.apply("cas", 1L, 1L));
         assertEquals(10L, store.apply("read", 1L, null));
+    }
+
+    @Test
+    void rangeReadEqualsAScanAfterWritesDeletesAndRestores() {
+        RandomStream random = new RandomStream(1);
+        Map<Long, Long> model = new TreeMap<>();
+        for (long step = 0; step < 1_000; step++) {
+            long key = random.below(6);
+            int choice = random.below(20);
+            if (choice == 0) {
+                store.restore(new KeyValueStore().snapshot());
+                model.clear();
+            } else if (choice < 8) {
+                store.apply("write", key, step);
+                model.put(key, step);
+            } else if (choice < 13) {
+                store.apply("delete", key, null);
+                model.remove(key);
+            } else {
+                long to = random.below(6);
+                assertEquals(
+                        List.of(List.of(KeyRange.READ, List.of(key, to), new KeyRange(key, to).rows(model))),
+                        store.apply("txn", null, List.of(Arrays.asList(KeyRange.READ, List.of(key, to), null))),
+                        "seed 1, step " + step);
+            }
+        }
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,11 @@ public record KeyRange(Object from, Object to) {
     /** Returns whether a key is in the range. */
     public boolean contains(@Nullable Object key) {
         return compare(from, key) <= 0 && compare(key, to) <= 0;
+    }
+
+    /** Returns the entries in this range, without visiting the others. The map must be sorted by {@link #ORDER}. */
+    public Map<@Nullable Object, Object> within(NavigableMap<@Nullable Object, Object> values) {
+        return compare(from, to) > 0 ? Collections.emptyMap() : values.subMap(from, true, to, true);
     }
 
     /** Returns the rows {@code [key value]} in this range, in the order of their keys; those without a value do not exist. */

@@ -10,8 +10,10 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The committed values of a server, and the locks on its keys, according to the isolation level. */
@@ -23,7 +25,7 @@ final class LockedStore {
     private final DbRules rules;
     private final LockTable locks;
     private final RangeLocks ranges;
-    private final Map<@Nullable Object, Object> values = new LinkedHashMap<>();
+    private final NavigableMap<@Nullable Object, Object> values = new TreeMap<>(KeyRange.ORDER);
 
     LockedStore(DbOptions options, DbRules rules, LockTable locks) {
         this.options = options;
@@ -137,7 +139,7 @@ final class LockedStore {
     }
 
     private Object readRange(Part part, KeyRange range, Collection<Part> running) {
-        Map<@Nullable Object, @Nullable Object> visible = new LinkedHashMap<>(values);
+        Map<@Nullable Object, @Nullable Object> visible = new LinkedHashMap<>(range.within(values));
         if (options.isReadUncommitted()) {
             running.forEach(other -> visible.putAll(other.writes));
         }
