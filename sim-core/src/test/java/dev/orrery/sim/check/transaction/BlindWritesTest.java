@@ -12,6 +12,7 @@ import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
 import dev.orrery.sim.check.transaction.log.MicroOperation;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Keyword;
+import dev.orrery.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -195,6 +196,55 @@ final class BlindWritesTest {
                 message.contains("exhausted its budget of 10 steps or 1 MB. A larger step budget may give a"
                         + " verdict: --budget 100. More memory may give a verdict: -Xmx2g"),
                 message);
+    }
+
+    @Test
+    void historyInTheOrderOfItsResponsesNeedsNoSearch() {
+        for (int seed = 1; seed <= 10; seed++) {
+            assertEquals(Outcome.PASS, outcome("strict-serializable", burst(seed, 0, -1), 1), "seed " + seed);
+        }
+    }
+
+    @Test
+    void smallerBudgetNeverGivesTheOppositeVerdict() {
+        for (int seed = 1; seed <= 12; seed++) {
+            History history = burst(seed, 20, seed % 3 == 0 ? -1 : 30);
+            for (String level : List.of("strict-serializable", "snapshot-isolation")) {
+                Outcome right = outcome(level, history);
+                for (long steps = 4_000; steps < 60_000; steps += steps / 2) {
+                    Outcome found = outcome(level, history, steps);
+                    assertTrue(
+                            found == right || found == Outcome.INCONCLUSIVE, "seed " + seed + ", " + steps + " steps");
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns a serial execution of 60 transactions that were all invoked beforehand, in a random order.
+     *
+     * @param overtaken the maximum number of responses that a later response overtakes
+     * @param stale the transaction that reads the value before the current value; -1 for none
+     */
+    private static History burst(int seed, int overtaken, int stale) {
+        RandomStream random = new RandomStream(seed);
+        Integer[][] values = new Integer[2][3];
+        List<MicroOperation[]> transactions = new ArrayList<>();
+        List<Integer> invoked = new ArrayList<>();
+        List<Integer> completed = new ArrayList<>();
+        for (int i = 0; i < 60; i++) {
+            int from = random.below(3);
+            int to = random.below(3);
+            transactions.add(new MicroOperation[] {read(from, values[i == stale ? 1 : 0][from]), write(to, i)});
+            values[1][to] = values[0][to];
+            values[0][to] = i;
+            invoked.add(random.below(i + 1), i);
+            completed.add(i - random.below(Math.min(i, overtaken) + 1), i);
+        }
+        HistoryBuilder history = new HistoryBuilder();
+        invoked.forEach(i -> history.begin(i, transactions.get(i)));
+        completed.forEach(i -> history.commit(i, transactions.get(i)));
+        return history.history();
     }
 
     private static Outcome outcome(String level, History history) {

@@ -4,6 +4,7 @@ import dev.orrery.sim.check.transaction.dependency.Polygraph.Version;
 import dev.orrery.sim.collection.IntArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -50,10 +51,12 @@ final class GreedySchedule {
     /** The stack of {@link #done}. */
     private final int[] passed;
 
-    private final TreeSet<Integer> ready = new TreeSet<>();
+    private final TreeSet<Integer> ready;
 
-    private GreedySchedule(DependencyGraph graph, List<List<Version>> keys, boolean snapshots) {
+    private GreedySchedule(DependencyGraph graph, List<List<Version>> keys, boolean snapshots, int[] ranks) {
         this.graph = graph;
+        ready = new TreeSet<>(
+                Comparator.<Integer>comparingInt(node -> ranks[node]).thenComparingInt(node -> node));
         this.snapshots = snapshots;
         int transactions = snapshots ? graph.transactions() / 2 : graph.transactions();
         keyOf = new int[keys.stream().mapToInt(List::size).sum()];
@@ -88,13 +91,27 @@ final class GreedySchedule {
 
     /** Returns the dependencies that follow from the order of versions in the schedule; empty if it got stuck. */
     static Optional<List<Cycle.Step>> steps(DependencyGraph graph, List<List<Version>> keys, boolean snapshots) {
-        GreedySchedule schedule = new GreedySchedule(graph, keys, snapshots);
-        schedule.run();
-        int written = schedule.orders.stream().mapToInt(List::size).sum();
-        return written < schedule.versions.size() ? Optional.empty() : Optional.of(schedule.steps());
+        // Requests that waited for a leader or a lock take effect in the order of their responses rather than their
+        // invocations.
+        return new GreedySchedule(graph, keys, snapshots, new int[graph.nodes()])
+                .steps()
+                .or(() -> new GreedySchedule(graph, keys, snapshots, deadlines(graph)).steps());
     }
 
-    private List<Cycle.Step> steps() {
+    /** Returns, by node, the rank of the earliest completion that it must precede. */
+    private static int[] deadlines(DependencyGraph graph) {
+        int[] ranks = IntArrays.filled(graph.nodes(), Integer.MAX_VALUE);
+        for (int node : StrongComponents.of(graph, ~0).successorsFirst()) {
+            for (int edge = graph.first(node); edge < graph.first(node + 1); edge++) {
+                boolean completes = graph.isOneOf(edge, Dependency.REAL_TIME.bit());
+                ranks[node] = Math.min(ranks[node], completes ? graph.evidence(edge) : ranks[graph.target(edge)]);
+            }
+        }
+        return ranks;
+    }
+
+    private Optional<List<Cycle.Step>> steps() {
+        run();
         List<Cycle.Step> steps = new ArrayList<>();
         for (List<Version> order : orders) {
             for (int i = 1; i < order.size(); i++) {
@@ -106,7 +123,7 @@ final class GreedySchedule {
                 }
             }
         }
-        return steps;
+        return orders.stream().mapToInt(List::size).sum() < versions.size() ? Optional.empty() : Optional.of(steps);
     }
 
     private void run() {

@@ -12,6 +12,7 @@ public final class RealTimeOrder {
     private final DependencyGraph.Builder graph;
     private int moment = NONE;
     private boolean seen;
+    private int completions;
 
     /**
      * @param graph the graph that gets the edges
@@ -28,7 +29,7 @@ public final class RealTimeOrder {
         }
     }
 
-    /** Adds the next event: a transaction completes, and is known to have taken effect. */
+    /** Adds the next event: a transaction completes, and is known to have taken effect. Its edge's evidence is its rank by completion. */
     public void completed(int transaction) {
         if (moment == NONE || seen) {
             int next = graph.node();
@@ -38,6 +39,6 @@ public final class RealTimeOrder {
             moment = next;
             seen = false;
         }
-        graph.edge(transaction, moment, Dependency.REAL_TIME, 0);
+        graph.edge(transaction, moment, Dependency.REAL_TIME, completions++);
     }
 }

@@ -31,6 +31,15 @@ final class StrongComponents {
         return componentOf[node];
     }
 
+    /** Returns the nodes of a graph without cycles in reverse topological order. */
+    int[] successorsFirst() {
+        int[] nodes = new int[count()];
+        for (int node = 0; node < componentOf.length; node++) {
+            nodes[componentOf[node]] = node;
+        }
+        return nodes;
+    }
+
     /** Returns the number of nodes in a component. */
     int size(int component) {
         return sizes.get(component);

@@ -29,12 +29,8 @@ final class TransitiveClosure {
      * @param order the strongly connected components of the graph, each of one node
      */
     static TransitiveClosure of(DependencyGraph graph, StrongComponents order) {
-        int[] nodeOf = new int[graph.nodes()];
-        for (int node = 0; node < graph.nodes(); node++) {
-            nodeOf[order.of(node)] = node;
-        }
         long[][] rows = new long[graph.nodes()][words(graph)];
-        for (int node : nodeOf) {
+        for (int node : order.successorsFirst()) {
             for (int edge = graph.first(node); edge < graph.first(node + 1); edge++) {
                 int target = graph.target(edge);
                 long[] row = rows[node];

@@ -71,6 +71,7 @@ final class VersionOrderSearch {
     private Answer search() {
         List<Cycle.Step> edges = new ArrayList<>();
         List<VersionPairs.Entry[]> entries = VersionPairs.entries(keys);
+        VersionPairs last = null;
         while (true) {
             DependencyGraph graph = graph(edges);
             StrongComponents components = StrongComponents.of(graph, ~0);
@@ -84,6 +85,9 @@ final class VersionOrderSearch {
             if (edges.isEmpty() && hasSchedule(graph, edges)) {
                 return Answer.POSSIBLE;
             }
+            if (last != null) {
+                return solved(graph, last, edges);
+            }
             boolean fits = TransitiveClosure.bytes(graph) <= limits.bytes() / 2;
             work += fits ? TransitiveClosure.work(graph) : 0;
             if (work > limits.steps(level) || (!fits && pairs() > limits.bytes() / BYTES_PER_PAIR)) {
@@ -93,10 +97,14 @@ final class VersionOrderSearch {
             VersionPairs pairs = new VersionPairs(entries, snapshots, closure, components);
             List<Cycle.Step> forced = pairs.forced();
             work += pairs.work();
+            edges.addAll(forced);
             if (forced.isEmpty()) {
                 return solved(graph, pairs, edges);
             }
-            edges.addAll(forced);
+            // A late round costs as much as the first and adds few orders. The solver can find those too.
+            long left = limits.steps(level) - work;
+            boolean isLast = left > 0 && left < TransitiveClosure.work(graph) + pairs.work();
+            last = isLast && pairs.open() <= limits.bytes() / BYTES_PER_PAIR ? pairs : null;
         }
     }
 

@@ -116,6 +116,13 @@ final class VersionPairs {
         }
     }
 
+    /** Returns the number of pairs that {@link #forEachOpen} visits. */
+    long open() {
+        long[] count = {0};
+        forEachOpen((one, other) -> count[0]++);
+        return count[0];
+    }
+
     /** Returns whether this order of two versions closes no cycle with the known dependencies. */
     private boolean mayPrecede(Entry one, Entry other) {
         return !precedes(start(other.writer), one.writer) && !missesRead(one, other);
