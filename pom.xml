@@ -66,7 +66,7 @@
     <skipITs>${skipTests}</skipITs>
     <!-- The tests to run, by their tags. `-Dorrery.tests=long` runs only the long tests. docs/CONTRIBUTING.md lists the other tags. -->
     <orrery.tests>!(slow | long)</orrery.tests>
-    <!-- Whether tests print only their failures and totals. .mvn/jvm.config omits Maven's own routine messages. -->
+    <!-- Whether tests print only their failures and totals. .mvn/jvm.config omits the plugins' routine messages. -->
     <orrery.quiet>true</orrery.quiet>
     <orrery.rewrite>false</orrery.rewrite>
 
@@ -760,17 +760,6 @@
       <properties>
         <orrery.tests>golden</orrery.tests>
         <orrery.rewrite>true</orrery.rewrite>
-      </properties>
-    </profile>
-
-    <!-- With `-Pspark` only the test of sweeps on Spark runs, which the scenarios module adds; Spark's own parts disagree. -->
-    <profile>
-      <id>spark</id>
-      <properties>
-        <enforcer.skip>true</enforcer.skip>
-        <skipITs>true</skipITs>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-        <test>SparkEngineTest</test>
       </properties>
     </profile>
 

@@ -267,11 +267,15 @@
     </profile>
 
     <!--
-      The program with an engine that sweeps as a job of Apache Spark: `mvn -Pspark -pl scenarios -am verify`. Spark comes
+      The program with an engine that sweeps as a job of Apache Spark: see README.md for the command. Spark comes
       from spark-submit, and is not in the program; here its test runs on a Spark of Maven's.
     -->
     <profile>
       <id>spark</id>
+      <properties>
+        <!-- Spark's own dependencies do not converge. -->
+        <enforcer.skipRules>dependencyConvergence</enforcer.skipRules>
+      </properties>
       <dependencyManagement>
         <dependencies>
           <!-- Spark's Jackson 2 and our Jackson 3 share these, and Spark takes no later ones. -->

@@ -2,6 +2,7 @@ name: ci
 
 on:
   push:
+    branches: [main]
   pull_request:
   workflow_dispatch:
   schedule:
@@ -9,6 +10,10 @@ on:
 
 permissions:
   contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   # The README's two commands.
@@ -19,6 +24,7 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
         java: [17, 21, 25]
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
@@ -26,14 +32,24 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
+      - name: Build and start through Apple's java stub, without JAVA_HOME
+        if: runner.os == 'macOS'
+        timeout-minutes: 15
+        run: env -u JAVA_HOME PATH="/usr/bin:$PATH" scenarios/orrery --version
       - run: scenarios/orrery${{ runner.os == 'Windows' && '.cmd' || '' }} run raft-leader-isolated --seed 42
       - run: mvn -B -ntp verify
         env:
           ORRERY_SLOW_TESTS: 'true'
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-reports-${{ matrix.os }}-${{ matrix.java }}
+          path: '**/target/*-reports'
 
   # The default checks for each change, and all checks every night or on request.
   checks:
     runs-on: ubuntu-latest
+    timeout-minutes: 300
     # The checked-in binaries and the measured servers are Debian 12's. Namespaces and the minimal root file system need privileges.
     container:
       image: debian:12
@@ -61,3 +77,8 @@ jobs:
           export HOME=~root
           git config --global --add safe.directory "$PWD"
           .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'full' || '' }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-reports
+          path: '**/target/*-reports'

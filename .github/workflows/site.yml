@@ -27,7 +27,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v5
       - name: Test the claims of the articles
-        run: mvn -B -ntp -Dquick -Pplay -pl scenarios/extras/play -am -Dorrery.tests=browser -Dtest=ArticlesTest test
+        run: mvn -B -ntp -Dquick -Pplay -pl scenarios/extras/play -am -Dorrery.tests=browser -Dtest=ArticlesTest -Dsurefire.failIfNoSpecifiedTests=false test
       - name: Write the site
         run: scenarios/orrery play --out site --url "$ADDRESS"
         env:

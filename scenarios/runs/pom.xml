@@ -16,7 +16,7 @@
 
   <properties>
     <module.name>dev.orrery.runs</module.name>
-    <version.file>${project.build.outputDirectory}/dev/orrery/scenarios/version/version.properties</version.file>
+    <commit.file>${project.build.outputDirectory}/dev/orrery/scenarios/version/commit.properties</commit.file>
   </properties>
 
   <dependencies>
@@ -84,6 +84,11 @@
     <resources>
       <resource>
         <directory>src/main/resources</directory>
+      </resource>
+      <!-- The version number. IDEs filter resources, but do not run Ant. -->
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
       </resource>
       <!-- The bundled scenarios, which are read more often as files than as resources. -->
       <resource>
@@ -217,7 +222,7 @@
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
-          <!-- Which version this is, and the commit it was built from; none where there is no repository or no git. -->
+          <!-- The commit of this build. It is absent without a repository, without Git, and in an IDE. -->
           <execution>
             <id>version</id>
             <phase>generate-resources</phase>
@@ -230,7 +235,7 @@
                 <condition property="git.present">
                   <or>
                     <available file="git" filepath="${env.PATH}"/>
-                    <available file="git.exe" filepath="${env.PATH}"/>
+                    <available file="git.exe" filepath="${env.PATH};${env.Path}"/>
                   </or>
                 </condition>
                 <exec if:set="git.present" executable="git" dir="${project.basedir}" failonerror="false"
@@ -238,7 +243,7 @@
                   <arg line="describe --always --dirty=+changes --exclude=* --abbrev=7"/>
                 </exec>
                 <property name="git.commit" value=""/>
-                <echo file="${version.file}" encoding="UTF-8">number=${project.version}${line.separator}commit=${git.commit}</echo>
+                <echo file="${commit.file}" encoding="UTF-8">commit=${git.commit}</echo>
               </target>
             </configuration>
           </execution>

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("release")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the commands are for a POSIX shell")
 final class CloneTest {
-    private static final String INSTALL = "mvn -q -Dquick -Dmaven.test.skip install";
+    private static final String INSTALL = "mvn -q -Dquick \"-Dmaven.test.skip\" install";
 
     private static Clone clone;
     private static Program.Outcome firstStart;
@@ -161,7 +161,7 @@ final class CloneTest {
     private static List<String> entries(Path jar) throws IOException {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
             return zip.stream()
-                    .filter(entry -> !entry.getName().endsWith("/version.properties"))
+                    .filter(entry -> !entry.getName().endsWith("/commit.properties"))
                     .map(entry -> entry.getName() + " " + entry.getCrc() + " " + entry.getTimeLocal())
                     .toList();
         }

@@ -15,20 +15,26 @@ import java.util.Properties;
  */
 public record Version(String number, Optional<String> commit) {
 
-    private static final String RESOURCE = "version.properties";
-
-    /** Reads the version from the resource that the build has written. */
+    /** Reads the version from the resources that the build has written. An IDE's build has no commit. */
     public static Version current() {
-        Properties properties = new Properties();
-        try (InputStream in = Version.class.getResourceAsStream(RESOURCE)) {
-            if (in == null) {
-                throw new IllegalStateException(RESOURCE + " is missing from the class path: the build is incomplete");
-            }
-            properties.load(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + RESOURCE, e);
+        String number = read("version.properties", "number");
+        if (number.isEmpty()) {
+            throw new IllegalStateException(
+                    "version.properties is missing from the class path: the build is incomplete");
         }
-        return of(properties.getProperty("number", ""), properties.getProperty("commit", ""));
+        return of(number, read("commit.properties", "commit"));
+    }
+
+    private static String read(String resource, String key) {
+        Properties properties = new Properties();
+        try (InputStream in = Version.class.getResourceAsStream(resource)) {
+            if (in != null) {
+                properties.load(in);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read " + resource, e);
+        }
+        return properties.getProperty(key, "");
     }
 
     /** Creates a version from the values of the build; the commit is empty outside a repository. */

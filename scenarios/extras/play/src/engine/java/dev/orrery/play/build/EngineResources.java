@@ -9,13 +9,13 @@ import org.teavm.extension.spi.resources.ResourcesPolicy;
 
 /** The resources that the compiled program keeps: its version, the profiles, and the scenarios that look for planted bugs. */
 public final class EngineResources implements ResourcesPolicy {
-    private static final String VERSION = "dev/orrery/scenarios/version/version.properties";
+    private static final String VERSION = "dev/orrery/scenarios/version/";
     private static final String PROFILES = "dev/orrery/scenarios/language/keys/";
     private static final String LIBRARY = "dev/orrery/scenarios/library/";
 
     private static final Set<String> NAMES = Stream.concat(
                     Stream.of(
-                            VERSION,
+                            VERSION + "version.properties", VERSION + "commit.properties",
                             LIBRARY + "index.txt",
                             PROFILES + "products.yaml",
                             PROFILES + "places.yaml",
