@@ -161,6 +161,29 @@ final class LauncherTest {
     }
 
     @Test
+    void directoryOfAJavaStubIsNotAJavaHome() throws Exception {
+        Path stubs = Files.createDirectories(folder.resolve("usr/bin"));
+        executable(stubs.resolve("java"), """
+                #!/bin/sh
+                echo 'openjdk version "17.0.1"'
+                echo '    java.home = %s'
+                """.formatted(folder.resolve("jdk")));
+        String path = stubs + File.pathSeparator + System.getenv("PATH");
+        assertTrue(launch(Map.of("JAVA_HOME", "", "PATH", path)).contains("run"));
+    }
+
+    @Test
+    void changeInAnExampleCausesNoBuild() throws Exception {
+        Path root = launcher.resolveSibling("..").normalize();
+        Files.createFile(root.resolve("pom.xml"));
+        Instant built = Instant.now().plusSeconds(3_600);
+        Files.setLastModifiedTime(launcher.resolveSibling("target/orrery.jar"), FileTime.from(built));
+        Path example = Files.createDirectories(root.resolve("examples/own-system/src/main"));
+        Files.setLastModifiedTime(example, FileTime.from(built.plusSeconds(2)));
+        assertTrue(launch(Map.of()).contains("run"));
+    }
+
+    @Test
     void cacheFolderFollowsTheXdgStandard() throws Exception {
         String home = Files.createDirectory(folder.resolve("home")).toString();
         assertTrue(
