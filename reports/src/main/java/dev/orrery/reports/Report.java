@@ -9,6 +9,7 @@ import dev.orrery.reports.index.RunCollection;
 import dev.orrery.reports.page.Page;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.run.RunFolderException;
+import dev.orrery.reports.sharing.RedactedRun;
 import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.reports.trace.PackedTrace;
 import dev.orrery.scenarios.folder.Draft;
@@ -167,8 +168,10 @@ public final class Report {
 
     private static RunFolder.Text page(Path runFolder, SavedRun run) {
         Redaction redaction = new Redaction(run.scenario());
-        return out ->
-                Page.write(run, PackedTrace.read(runFolder, turns(run.result()), redaction::inJson), redaction, out);
+        return out -> Page.write(
+                RedactedRun.of(run, redaction),
+                PackedTrace.read(runFolder, turns(run.result()), redaction::inEvent),
+                out);
     }
 
     private static Path writeFiles(Path runFolder, SavedRun run, boolean charts) throws IOException {

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.orrery.reports.sharing.Redaction;
+import dev.orrery.scenarios.language.Overrides;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class RedactionTest {
     private static final Redaction SERVICES = new Redaction("""
@@ -37,12 +40,48 @@ final class RedactionTest {
     void jsonKeepsNumbersFieldsAndNodes() {
         assertEquals(
                 "{\"message\":\"${KEY}\",\"n\":100000,\"to\":\"postgres\"}",
-                SERVICES.inJson("{\"message\":\"a<b\\\"&secret\",\"n\":100000,\"to\":\"postgres\"}"));
+                SERVICES.inEvent("{\"message\":\"a<b\\\"&secret\",\"n\":100000,\"to\":\"postgres\"}"));
     }
 
     @Test
-    void escapedAndTruncatedValueIsHidden() {
-        assertEquals("<p>${KEY}…</p>", SERVICES.inMarkup("<p>a&lt;b&quot;&amp;sec…</p>"));
+    void truncatedValueIsHidden() {
+        assertEquals("${KEY}…", SERVICES.inText("a<b\"&sec…"));
+    }
+
+    @Test
+    void plainWordIsHiddenOnlyWhereASentenceQuotesAProgram() {
+        assertEquals("a message of ${LIMIT}: ${FIELD}", SERVICES.inSentence("a message of 100000: message"));
+    }
+
+    @Test
+    void valueIsHiddenInACommandThatComesBeforeIt() {
+        assertFalse(new Redaction("services: {a: {command: b -phunter2, environment: {A: hunter2}}}")
+                .scenario()
+                .contains("hunter2"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "redis: [requirepass hunter2]",
+                "redis: ['MASTERAUTH \"hunter2\"']",
+                "redis: ['user app on >another >hunter2 ~* +@all']",
+                "redis: [tls-key-file-pass hunter2]",
+                "postgres: {settings: ['primary_conninfo=host=a password=hunter2 port=1']}",
+                "postgres: {settings: ['primary_conninfo=postgres://me:hunter2@a/b']}",
+                "environment: {URL: 'redis://:hunter2@cache:6379'}"
+            })
+    void databasePasswordIsHidden(String setting) {
+        Redaction redaction = new Redaction("services: {db: {" + setting + "}}");
+        assertFalse(redaction.scenario().contains("hunter2"), redaction::scenario);
+        assertFalse(Overrides.shown("services.db={" + setting + "}").contains("hunter2"));
+        assertEquals("AUTH ${PASSWORD}", redaction.inText("AUTH hunter2"));
+    }
+
+    @Test
+    void otherDatabaseSettingsStay() {
+        String yaml = "services: {a: {redis: [appendonly yes]}, b: {postgres: {settings: [password_encryption=md5]}}}";
+        assertEquals(yaml, new Redaction(yaml).scenario());
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.figure.PlotFigure;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.series.RunPlots;
+import dev.orrery.reports.sharing.RedactedRun;
 import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
@@ -39,13 +40,12 @@ public final class PlotFiles {
      * @throws IllegalStateException if JFreeChart is not on the class path
      */
     public static SortedMap<String, byte[]> of(SavedRun run) {
-        SortedMap<String, byte[]> files = of(titlePrefix(run), RunPlots.of(run), Figure.WIDTH);
-        // Tooltips quote the messages of checks.
-        Redaction redaction = new Redaction(run.scenario());
-        files.replaceAll((name, bytes) -> name.endsWith(".svg")
-                ? redaction.inMarkup(new String(bytes, StandardCharsets.UTF_8)).getBytes(StandardCharsets.UTF_8)
-                : bytes);
-        return files;
+        return of(titlePrefix(run), plots(run), Figure.WIDTH);
+    }
+
+    /** Returns the plots of a run, without private values. */
+    static List<Plot> plots(SavedRun run) {
+        return RunPlots.of(RedactedRun.of(run, new Redaction(run.scenario())));
     }
 
     /** Returns the start of a run's chart titles. Outside the report, a chart has to say which scenario it shows. */

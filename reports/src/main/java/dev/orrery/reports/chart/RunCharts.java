@@ -5,7 +5,6 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.reports.series.RunPlots;
 import dev.orrery.scenarios.folder.SavedRun;
 import java.awt.Dimension;
 import java.io.IOException;
@@ -30,7 +29,7 @@ public final class RunCharts {
 
     private RunCharts(SavedRun run) {
         titlePrefix = PlotFiles.titlePrefix(run);
-        plots = RunPlots.of(run);
+        plots = PlotFiles.plots(run);
     }
 
     /**

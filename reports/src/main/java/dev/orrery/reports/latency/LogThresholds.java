@@ -41,8 +41,8 @@ public final class LogThresholds {
                         name -> Measure.named(name.equals(SERVER_ERRORS) ? "failed" : name)
                                 .filter(METRICS::contains))
                 .orElseThrow(() -> new IllegalArgumentException("'" + text
-                        + "' is not a threshold: write a metric and a limit in quotes, such as 'p99<500ms' or"
-                        + " 'failed<1%'. The metrics are "
+                        + "' is not a threshold: write a metric and a limit in quotes, such as \"p99 < 500ms\" or"
+                        + " \"failed < 1%\". The metrics are "
                         + METRICS.stream().map(Measure::word).collect(Collectors.joining(", "))
                         + ", " + SERVER_ERRORS + " and other percentiles"));
     }

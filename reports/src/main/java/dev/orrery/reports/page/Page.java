@@ -1,6 +1,5 @@
 package dev.orrery.reports.page;
 
-import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.PackedTrace;
 import dev.orrery.scenarios.folder.SavedRun;
@@ -23,7 +22,7 @@ public final class Page {
      *
      * @param out the target; the page is written in parts, since a long trace makes it long
      */
-    public static void write(SavedRun run, PackedTrace trace, Redaction redaction, Writer out) throws IOException {
+    public static void write(SavedRun run, PackedTrace trace, Writer out) throws IOException {
         String script = PageResources.script();
         PageFrame frame = new PageFrame(
                 "Run with seed " + run.result().source().seed().brief(),
@@ -50,18 +49,18 @@ public final class Page {
         FaultsSection.write(frame, run);
         MessagesSection.write(frame, run);
         MetricsSection.write(frame, run);
-        if (!redaction.scenario().isBlank()) {
+        if (!run.scenario().isBlank()) {
             Section.copyable(
                     frame.folded("scenario", "Scenario"),
                     "scenario-text",
                     "the scenario",
-                    redaction.scenario().stripTrailing());
+                    run.scenario().stripTrailing());
         }
         OriginSection.write(frame, run);
         Markup page = frame.body(policy(script), PageResources.style());
-        out.write(redaction.inMarkup(page.take()));
+        out.write(page.take());
         if (!trace.blocks().isEmpty()) {
-            page.data("application/json", redaction.inJson(ViewerIndex.of(run, trace)), "id", "trace-index");
+            page.data("application/json", ViewerIndex.of(run, trace), "id", "trace-index");
             for (PackedTrace.Packed block : trace.blocks()) {
                 out.write(
                         page.data("text/plain", block.text(), "class", "trace").take());

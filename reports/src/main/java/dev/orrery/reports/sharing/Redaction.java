@@ -1,9 +1,9 @@
 package dev.orrery.reports.sharing;
 
-import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.Json;
 import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.language.InputNotes;
+import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
@@ -14,13 +14,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A filter that hides a scenario's environment values, its replayed keys, and the queries of URLs. */
+/** A filter that hides a scenario's environment values, its database passwords, its replayed keys, and the queries of URLs. */
 public final class Redaction {
     /** A shorter value, such as a port, cannot be told from other text. It is hidden only in the scenario. */
     private static final int MIN_VALUE = 6;
@@ -32,7 +33,13 @@ public final class Redaction {
     private static final Pattern QUERY = Pattern.compile("(/[^\\s/?;\"']*+)(\\?|;(?=[\\w.-]+=))[^\\s\"']+");
     private static final Pattern WORD = Pattern.compile("[^\\s\"'(),]+");
     private static final Pattern JSON_STRING = Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")(:?)");
-    private static final Pattern MARKUP_TEXT = Pattern.compile("(?<!<style|class=\"command\")>([^<]+)");
+
+    /** The start of one of Orrery's sentences, up to the colon, quote or path with which it quotes a program. */
+    private static final Pattern LEAD_IN = Pattern.compile("((prints \")?orrery: )?[^:\"'/=\\[{]*");
+
+    private static final Pattern PLAIN_WORDS = Pattern.compile("[A-Z]?[a-z -]+");
+    private static final Pattern PROGRAM_INPUT = Pattern.compile(
+            "/(services/[^/]+|test)/(command|prepare|ready|run|verify|files|roles|redis|postgres)(/.*)?");
 
     /** The variable's name by value. A value comes before the shorter values that it may contain. */
     private final Map<String, String> variables =
@@ -42,6 +49,7 @@ public final class Redaction {
     private final boolean isActive;
     private final String scenario;
     private boolean isRewritten;
+    private boolean isCollected;
 
     /** Creates the filter for a scenario's YAML. */
     public Redaction(String yaml) {
@@ -56,9 +64,16 @@ public final class Redaction {
         } catch (IllegalArgumentException corrupt) {
             return "# The scenario is not valid YAML, so it is not shown.";
         }
-        String written = write(root, "", 0).strip();
+        // The first pass only collects the values, because a command can contain a value that is declared after it.
+        write(root, "", 0);
         // A value such as DB_HOST=postgres must not rename a node.
-        variables.keySet().removeIf(value -> value.length() < MIN_VALUE || root.at("services", value) != null);
+        variables
+                .keySet()
+                .removeIf(value -> value.length() < MIN_VALUE
+                        || root.at("services", value) != null
+                        || root.at("services", value.replaceFirst("-\\d+$", ""), "replicas") != null);
+        isCollected = true;
+        String written = write(root, "", 0).strip();
         return isRewritten ? InputNotes.comments(InputNotes.in(yaml)) + written : yaml;
     }
 
@@ -86,14 +101,34 @@ public final class Redaction {
                     .collect(Collectors.joining(", ", "[", "]"));
         }
         String text = ((Scalar) node).text();
+        String shown = text;
         if (path.endsWith("/environment")) {
             String name = text.split("=", 2)[0];
-            return name + "=" + addVariable(name, text.substring(text.indexOf('=') + 1));
+            shown = name + "=" + addVariable(name, text.substring(text.indexOf('=') + 1));
+        } else if (path.contains("/environment/")) {
+            shown = addVariable(path.substring(path.lastIndexOf('/') + 1), text);
         }
-        if (path.contains("/environment/")) {
-            return addVariable(path.substring(path.lastIndexOf('/') + 1), text);
+        if ((path + "/").contains("/environment/")) {
+            // A program sends the password of a URL by itself.
+            addPasswords(text);
+            return shown;
         }
-        return ((Scalar) node).plain() ? text : Flow.quoted(text);
+        if (path.matches("/services/[^/]+/(redis|postgres).*")) {
+            shown = addPasswords(text);
+        }
+        if (isCollected) {
+            shown = PROGRAM_INPUT.matcher(path).matches() ? inText(shown) : withoutKeys(shown);
+            isRewritten |= !shown.equals(text);
+        }
+        return ((Scalar) node).plain() && shown.equals(text) ? text : Flow.quoted(shown);
+    }
+
+    private String addPasswords(String setting) {
+        return replace(
+                Overrides.PASSWORD,
+                setting,
+                password -> password.group(1)
+                        + addVariable("PASSWORD", password.group(2).replaceAll("^[\"']|[\"']$", "")));
     }
 
     private static boolean isDistinctive(String key) {
@@ -107,6 +142,9 @@ public final class Redaction {
     }
 
     private String addVariable(String name, String value) {
+        if (isCollected) {
+            return "hidden";
+        }
         // Logs split a value into its lines, and may show them quoted.
         for (String line : value.lines().map(String::strip).toList()) {
             variables.putIfAbsent(line, name);
@@ -121,12 +159,48 @@ public final class Redaction {
         return scenario;
     }
 
-    /** Filters plain text. A value becomes {@code ${NAME}}, and a replayed key gets a number. */
+    /** Returns whether the scenario can have anything to hide. */
+    boolean isActive() {
+        return isActive;
+    }
+
+    /** Filters text from a program. A value becomes {@code ${NAME}}, and a replayed key gets a number. */
     public String inText(String text) {
-        String shown = keys.getOrDefault(text, text);
-        for (Map.Entry<String, String> variable : variables.entrySet()) {
-            shown = hide(shown, variable.getKey(), "${" + variable.getValue() + "}");
+        return withoutValues(text, 0);
+    }
+
+    /** Filters a sentence by Orrery, which may quote a program. Before the quotation, a value such as {@code restart} is Orrery's own word. */
+    public String inSentence(String sentence) {
+        Matcher leadIn = LEAD_IN.matcher(sentence);
+        return withoutValues(sentence, leadIn.lookingAt() ? leadIn.end() : 0);
+    }
+
+    /** Replaces the values in one pass, so that no value matches the name of another. Plain words stay before an index. */
+    private String withoutValues(String text, int quotationStart) {
+        StringBuilder shown = new StringBuilder();
+        for (int at = 0; at < text.length(); ) {
+            int length = 0;
+            for (Map.Entry<String, String> variable : variables.entrySet()) {
+                int found = lengthAt(text, at, variable.getKey());
+                if (found > 0
+                        && (at >= quotationStart
+                                || !PLAIN_WORDS.matcher(variable.getKey()).matches())) {
+                    shown.append("${").append(variable.getValue()).append('}');
+                    length = found;
+                    break;
+                }
+            }
+            if (length == 0) {
+                shown.append(text.charAt(at));
+            }
+            at += Math.max(1, length);
         }
+        return withoutKeys(shown.toString());
+    }
+
+    /** Replaces replayed keys and queries, which cannot be mistaken for Orrery's own words. */
+    String withoutKeys(String text) {
+        String shown = keys.getOrDefault(text, text);
         if (!keys.isEmpty()) {
             shown = replace(WORD, shown, word -> withoutKey(word.group()));
         }
@@ -142,33 +216,36 @@ public final class Redaction {
                 : word;
     }
 
-    /** Replaces a value, also where an ellipsis cuts it short. */
-    private static String hide(String text, String value, String name) {
-        String shown = text.replace(value, name);
-        for (int end = MIN_VALUE; end < value.length() && shown.contains(value.substring(0, end)); end++) {
-            shown = shown.replace(value.substring(0, end) + "…", name + "…");
+    /** Returns the length of a value at an index, also where an ellipsis cuts it short; 0 if it is not there. */
+    private static int lengthAt(String text, int at, String value) {
+        int same = 0;
+        while (same < value.length() && at + same < text.length() && text.charAt(at + same) == value.charAt(same)) {
+            same++;
         }
-        return shown;
+        return same == value.length() || (same >= MIN_VALUE && text.startsWith("…", at + same)) ? same : 0;
     }
 
-    /** Filters the strings in compact JSON, which stays valid and keeps its field names. */
-    public String inJson(String json) {
+    /** Filters the fields of a trace's event. */
+    public String inEvent(String json) {
+        return inJson(json, (field, text) -> switch (field) {
+            case "text", "key", "value" -> inText(text);
+            case "what", "nodes", "to", "from", "type", "kind" -> withoutKeys(text);
+            default -> inSentence(text);
+        });
+    }
+
+    /** Filters each string in JSON, given the name of the last field before it. The JSON stays valid. */
+    String inJson(String json, BinaryOperator<String> filter) {
+        String[] field = {""};
         return replace(JSON_STRING, json, string -> {
             String quoted = string.group(1);
             String text = quoted.contains("\\")
                     ? String.valueOf(JsonReader.read(quoted))
                     : quoted.substring(1, quoted.length() - 1);
-            String shown = string.group(2).isEmpty() ? inText(text) : keys.getOrDefault(text, text);
+            boolean isName = !string.group(2).isEmpty();
+            field[0] = isName ? text : field[0];
+            String shown = isName ? keys.getOrDefault(text, text) : filter.apply(field[0], text);
             return (shown.equals(text) ? quoted : Json.of(shown)) + string.group(2);
-        });
-    }
-
-    /** Filters the text of HTML or SVG. Commands stay as they are, so that they work. */
-    public String inMarkup(String markup) {
-        return replace(MARKUP_TEXT, markup, node -> {
-            String text = Markup.unescape(node.group(1));
-            String shown = inText(text);
-            return shown.equals(text) ? node.group() : ">" + new Markup().text(shown);
         });
     }
 

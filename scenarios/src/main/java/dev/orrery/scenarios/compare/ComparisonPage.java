@@ -3,7 +3,6 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.reports.page.HtmlTable;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Plot;
-import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.compare.Comparison.Difference;
@@ -47,12 +46,7 @@ public final class ComparisonPage {
         written.addValues();
         comparison.variants().stream().skip(1).forEach(written::addMeasures);
         written.addMethod();
-        // The names of events quote what programs print.
-        String html = written.page.html();
-        for (Variant variant : comparison.variants()) {
-            html = new Redaction(variant.subject().text()).inMarkup(html);
-        }
-        return html;
+        return written.page.html();
     }
 
     private void addResults() {

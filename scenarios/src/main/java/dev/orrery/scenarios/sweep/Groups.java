@@ -63,7 +63,7 @@ final class Groups {
                 old.signature(),
                 old.count(),
                 old.seeds(),
-                redaction.inText(old.message()),
+                redaction.inSentence(old.message()),
                 old.shortest(),
                 old.events()));
     }

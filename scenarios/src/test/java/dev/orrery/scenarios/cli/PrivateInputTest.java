@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
@@ -12,11 +14,14 @@ import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Looks for a canary in all file names, and in all files that are meant for sharing. */
 @Tag("slow")
@@ -56,6 +61,58 @@ final class PrivateInputTest {
                 orrery(1, command.group(1).replace("&#39;", "") + " --out ~/again");
             } while (command.find());
         }
+    }
+
+    /** Every word of the page becomes a private value. The programs print none of them, so only the scenario may change. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void valuesThatNoProgramPrintsLeaveThePageUnchanged(int status) throws IOException {
+        ServicesTest.requireNativePrograms();
+        String scenario = """
+        name: checkout
+        duration: 2s
+        faults: [{kill: {node: worker-1, restart-after: 200ms}, at: 1s}, {partition: {target: worker-2}, at: 1s, for: 500ms}]
+        services: {worker: {command: sleep 1000, replicas: 2, mount: [], environment: [A=1]}}
+        test: {run: 'sleep 2; echo bye; exit %d', mount: []}
+        """.formatted(status);
+        Files.writeString(folder.resolve("own.yaml"), scenario);
+        orrery(status, "run ~/own.yaml --seed 1 --trace --out ~/out");
+        Path run = folder.resolve("out/checkout/0x1");
+        String before = Files.readString(run.resolve("report.html"));
+        String words = Pattern.compile("worker-\\d|[A-Z]?[a-z]{6,}")
+                .matcher(before)
+                .results()
+                .map(word -> "A=" + word.group())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        Files.writeString(run.resolve("scenario.yaml"), scenario.replace("A=1", words));
+
+        orrery(0, "report ~/out/checkout/0x1");
+
+        String after = Files.readString(run.resolve("report.html"));
+        assertNotEquals(before, after);
+        assertIterableEquals(
+                before.lines().toList(), after.replace(", A=hidden", "").lines().toList());
+    }
+
+    @Test
+    void valuesInAHistoryStayPrivate() throws IOException {
+        ServicesTest.requireNativePrograms();
+        Files.writeString(folder.resolve("own.yaml"), """
+        name: own
+        duration: 1s
+        services: {api: {command: sleep 1000, mount: []}}
+        test:
+          mount: []
+          environment: {KEY: CANARY-key, VALUE: CANARY-value-that-is-too-long-for-a-label}
+          history: /data/history.jsonl
+          run: |
+            op() { sleep 0.1; echo '{"process":0,"type":"'$1'","f":"'$2'","key":"'$KEY'","value":'$3'}' >> /data/history.jsonl; }
+            op invoke write '"a"'; op ok write '"a"'; op invoke read null; op ok read '"'$VALUE'"'
+        """);
+        orrery(1, "run ~/own.yaml --seed 1 --charts --out ~/out");
+        assertTrue(Files.readString(files(".*/history.edn").get(0)).contains(CANARY));
+        assertNoCanary();
     }
 
     @Test

@@ -128,6 +128,16 @@ public final class History {
         return whole(change, LongUnaryOperator.identity());
     }
 
+    /** Returns a copy for display, with other keys, values and errors. The change must keep each operation's index, process, times and outcome. */
+    @API(status = INTERNAL)
+    public History shownAs(UnaryOperator<Operation> change) {
+        History other = withTimes(LongUnaryOperator.identity());
+        other.operations.replaceAll(change);
+        other.withoutEffect.or(withoutEffect);
+        other.origin = origin;
+        return other;
+    }
+
     private History whole(UnaryOperator<Operation> change, LongUnaryOperator time) {
         History other = copy(operation -> true, change, time);
         other.sessionOfProcess.putAll(sessionOfProcess);

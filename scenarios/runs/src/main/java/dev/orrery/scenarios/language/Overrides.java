@@ -30,6 +30,11 @@ public record Overrides(List<String> arguments) {
     /** The file as it is. */
     public static final Overrides NONE = new Overrides(List.of());
 
+    /** A password in a URL, or in a setting of Redis or PostgreSQL. The first group is the text before it, and the second is the password. */
+    public static final Pattern PASSWORD = Pattern.compile(
+            "(?i)(://[^\\s/:@]*:(?=[^\\s/]*@)|(?:requirepass|masterauth|auth-pass +\\S+|-pass) +|password *= *|(?:\\buser |\\G(?!^))[^>\\n]*? >)"
+                    + "(\"[^\"]*\"|'[^']*'|(?<=:)[^\\s/]+(?=@)|[^\\s\"']+)");
+
     private static final Pattern ARGUMENT = Pattern.compile("[^\\s=.]+(\\.[^\\s=.]+)*=.*");
     private static final Pattern PRIVATE = Pattern.compile("\\.environment[.=]|environment['\" ]*:|arrivals[=: ]+\\[");
     private static final String COMMENT = "# " + OPTION + " ";
@@ -67,9 +72,10 @@ public record Overrides(List<String> arguments) {
                 : NONE;
     }
 
-    /** Returns an argument for reports and directory names: a hash replaces environment values and replayed requests. */
+    /** Returns an argument for reports and directory names: a hash replaces environment values, passwords and replayed requests. */
     public static String shown(String argument) {
-        return PRIVATE.matcher(argument).find() && !argument.endsWith("=" + REMOVED)
+        return (PRIVATE.matcher(argument).find() || PASSWORD.matcher(argument).find())
+                        && !argument.endsWith("=" + REMOVED)
                 ? argument.substring(0, argument.indexOf('=')) + "=hidden-"
                         + Long.toHexString(Mix.hash(argument) >>> 32)
                 : argument;

@@ -49,6 +49,11 @@ public final class NodeLog implements Observer {
      */
     @API(status = INTERNAL)
     public record Line(long at, String source, String text) {
+        /** Returns whether Orrery wrote this line, and not a program. */
+        public boolean isByOrrery() {
+            return List.of(FAULT, ORRERY, FAILED).contains(source) || text.startsWith(REMARK);
+        }
+
         /** Returns the line with its time, and with its source in a column of this width. */
         public String format(int width) {
             return String.format(

@@ -1,0 +1,101 @@
+package dev.orrery.reports.sharing;
+
+import dev.orrery.scenarios.explain.FailureProbability;
+import dev.orrery.scenarios.folder.Insight;
+import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.result.ResultDocument;
+import dev.orrery.scenarios.result.ResultJson;
+import dev.orrery.scenarios.run.NodeLog;
+import dev.orrery.sim.history.CompareAndSet;
+import dev.orrery.sim.history.Operation;
+import org.jspecify.annotations.Nullable;
+
+/** The copy of a run from which reports and charts are made. Only text that comes from a program or a replayed log is filtered. */
+public final class RedactedRun {
+    private final Redaction redaction;
+
+    private RedactedRun(Redaction redaction) {
+        this.redaction = redaction;
+    }
+
+    /** Returns a run without the private values of its scenario. Its commands stay unchanged, so that they work. */
+    public static SavedRun of(SavedRun run, Redaction redaction) {
+        if (!redaction.isActive()) {
+            return run;
+        }
+        RedactedRun filter = new RedactedRun(redaction);
+        String result = ResultJson.DOCUMENT.text(new ResultDocument(run.result(), ""));
+        Insight insight = run.insight();
+        return new SavedRun(
+                ResultJson.DOCUMENT
+                        .read(redaction.inJson(result, filter::resultField))
+                        .result(),
+                run.reproduce(),
+                run.history().shownAs(filter::operation),
+                redaction.scenario(),
+                new Insight(
+                        insight.shrunk(),
+                        filter.likelihood(insight.likelihood()),
+                        insight.log().stream().map(filter::line).toList(),
+                        insight.arguments()),
+                run.notices().stream().map(redaction::inSentence).toList());
+    }
+
+    private String resultField(String field, String text) {
+        return switch (field) {
+            case "key", "state", "states" -> redaction.inText(text);
+            case "message", "words", "notExercised", "notices", "reason", "sentence", "object", "why", "description" ->
+                redaction.inSentence(text);
+            case "scenario" -> text;
+            default -> redaction.withoutKeys(text);
+        };
+    }
+
+    private @Nullable FailureProbability likelihood(@Nullable FailureProbability raw) {
+        FailureProbability.Turn turn = raw == null ? null : raw.turn();
+        if (raw == null || turn == null) {
+            return raw;
+        }
+        return new FailureProbability(
+                raw.tries(),
+                raw.horizon(),
+                raw.points(),
+                new FailureProbability.Turn(turn.after(), turn.failingBefore(), redaction.inSentence(turn.words())));
+    }
+
+    private NodeLog.Line line(NodeLog.Line line) {
+        if (line.source().equals(NodeLog.FAULT)) {
+            return line;
+        }
+        return new NodeLog.Line(
+                line.at(),
+                line.source(),
+                line.isByOrrery() ? redaction.inSentence(line.text()) : redaction.inText(line.text()));
+    }
+
+    private Operation operation(Operation raw) {
+        return new Operation(
+                raw.index(),
+                raw.process(),
+                raw.client(),
+                raw.f(),
+                value(raw.key()),
+                value(raw.input()),
+                value(raw.output()),
+                raw.intendedAt(),
+                raw.invokedAt(),
+                raw.completedAt(),
+                raw.outcome(),
+                (String) value(raw.error()),
+                raw.workNanos());
+    }
+
+    /** Returns a value unchanged, or as a filtered string if it contains something private. */
+    private @Nullable Object value(@Nullable Object raw) {
+        if (raw instanceof CompareAndSet change) {
+            return new CompareAndSet(value(change.from()), value(change.to()));
+        }
+        String shown = redaction.inText(String.valueOf(raw));
+        return shown.equals(String.valueOf(raw)) ? raw : shown;
+    }
+}
