@@ -17,6 +17,7 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.shrink.Neighbours;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SetupException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
@@ -119,6 +120,9 @@ final class ScenarioTestExtension implements TestTemplateInvocationContextProvid
         /** Returns the failure with the name of the file, which some reports omit, and the page of the run. */
         private Throwable failed(Failure failure, TestMethod method, String text) throws InterruptedException {
             Throwable thrown = failure.thrown();
+            if (thrown instanceof SetupException setup) {
+                return ScriptedTrial.forTest(setup);
+            }
             if (!(thrown instanceof AssertionError) || thrown instanceof BrokenRuleError) {
                 return thrown;
             }

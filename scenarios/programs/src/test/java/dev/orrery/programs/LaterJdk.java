@@ -2,6 +2,7 @@ package dev.orrery.programs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.sim.system.Linux;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -26,6 +27,7 @@ public record LaterJdk(Path home) {
 
     /** Returns the JDK of this process, or another one if this is too old. Without any, the test is skipped. */
     public static LaterJdk find() throws IOException {
+        Assumptions.assumeTrue(Linux.isHost(), "unmodified Java applications need Linux");
         if (Runtime.version().feature() >= 21) {
             return new LaterJdk(Path.of(System.getProperty("java.home")));
         }

@@ -4,6 +4,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.service.Service;
 import dev.orrery.sim.service.ServiceHost;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.Linux;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.system.SystemProvider;
@@ -63,6 +64,7 @@ public record ServiceSystem(String directory, Map<String, Service> services, Tes
 
     /** Returns the host for native programs, or throws a {@link SetupException}. */
     public static ServiceHost host() {
+        Linux.require("services");
         return findHost()
                 .orElseThrow(() -> new SetupException(
                         "services cannot run here: use the command line, or add orrery-programs to the test's dependencies",

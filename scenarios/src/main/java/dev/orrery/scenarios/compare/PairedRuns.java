@@ -9,6 +9,7 @@ import dev.orrery.scenarios.seeds.ParallelRuns;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.SetupException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +63,8 @@ public final class PairedRuns {
                 found.add(RunFigures.of(
                         run, notes, state.variants().stream().anyMatch(other -> timeout(other) > timeout(variant))));
                 ledgers.add(run.broken() == null ? run.requests().ledger() : null);
+            } catch (SetupException sameForEverySeed) {
+                throw sameForEverySeed;
             } catch (OutOfMemoryError full) {
                 throw new FullHeapException(seed, full);
             } catch (RuntimeException | Error thrown) {

@@ -10,6 +10,7 @@ import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SetupException;
 
 /** Runs single seeds of a sweep. */
 public final class SeedRun {
@@ -31,6 +32,8 @@ public final class SeedRun {
         FinishedRun run;
         try {
             run = Runs.run(subject, seed, options);
+        } catch (SetupException sameForEverySeed) {
+            throw sameForEverySeed;
         } catch (OutOfMemoryError full) {
             throw new FullHeapException(seed, full);
         } catch (RuntimeException | Error thrown) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
+import dev.orrery.sim.system.Linux;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ final class ChallengesTest {
 
     @BeforeEach
     void requireLinux() {
-        assumeTrue(System.getProperty("os.name").equals("Linux"), "native programs run only on Linux");
+        assumeTrue(Linux.isHost(), "native programs run only on Linux");
     }
 
     private static List<MatchResult> steps() throws IOException {

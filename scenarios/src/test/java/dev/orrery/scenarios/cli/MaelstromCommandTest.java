@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.project.ProjectFiles;
+import dev.orrery.sim.system.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -210,7 +211,7 @@ final class MaelstromCommandTest {
 
     private static void assumeScriptsRun() {
         assumeTrue(
-                System.getProperty("os.name").equals("Linux") && Files.exists(Path.of("/usr/bin/python3")),
+                Linux.isHost() && Files.exists(Path.of("/usr/bin/python3")),
                 "scripts run only on Linux, and this test needs /usr/bin/python3");
     }
 
@@ -331,7 +332,8 @@ final class MaelstromCommandTest {
     @Test
     void failureIsReproducedFromTheScenarioInItsFolder() {
         Outcome outcome = maelstrom("echo", "--time-limit", "1", "--node-count", "1", "--seed", "1");
-        assertTrue(outcome.out().contains("maelstrom-echo/0x1/scenario.yaml --seed 0x1"), outcome::toString);
+        assertTrue(
+                outcome.out().contains(Path.of("maelstrom-echo/0x1/scenario.yaml") + " --seed 0x1"), outcome::toString);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.sim.system.Linux;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -31,7 +32,7 @@ final class MaelstromVerdictsTest {
     @BeforeEach
     void copyNode() throws IOException {
         assumeTrue(
-                System.getProperty("os.name").equals("Linux") && Files.exists(Path.of("/usr/bin/python3")),
+                Linux.isHost() && Files.exists(Path.of("/usr/bin/python3")),
                 "scripts run only on Linux, and this test needs /usr/bin/python3");
         try (InputStream in = MaelstromVerdictsTest.class.getResourceAsStream("maelstrom-node.py")) {
             Files.copy(in, folder.resolve("node.py"));

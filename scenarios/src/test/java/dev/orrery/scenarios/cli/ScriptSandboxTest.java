@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.sim.system.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ final class ScriptSandboxTest {
     @BeforeEach
     void createFiles() throws IOException {
         assumeTrue(
-                System.getProperty("os.name").equals("Linux") && Files.exists(Path.of("/usr/bin/python3")),
+                Linux.isHost() && Files.exists(Path.of("/usr/bin/python3")),
                 "scripts run only on Linux, and this test needs /usr/bin/python3");
         outside = Files.createDirectory(folder.resolve("outside"));
         Files.writeString(outside.resolve("letter.txt"), "private");

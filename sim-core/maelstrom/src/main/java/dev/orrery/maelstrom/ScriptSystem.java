@@ -1,5 +1,6 @@
 package dev.orrery.maelstrom;
 
+import dev.orrery.sim.system.Linux;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SetupException;
@@ -50,9 +51,9 @@ public final class ScriptSystem extends ProgramSystem {
                 throw new ProgramException("'readable' lists " + path + ", which does not exist");
             }
         }
-        Executable executable = Executable.of(program);
         try {
-            interactive(executable, List.of(), List.of());
+            Linux.require("scripts and native programs");
+            interactive(Executable.of(program), List.of(), List.of());
         } catch (SetupException unsupported) {
             throw new ProgramException(unsupported.getMessage() + ". Alternatively, " + WasmProgram.BUILD);
         }

@@ -3,6 +3,7 @@ package dev.orrery.supervisor;
 import dev.orrery.sim.runtime.OutsideTheClockwork;
 import dev.orrery.sim.runtime.TemporaryFiles;
 import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.Linux;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.supervisor.Frame.Kind;
 import java.io.BufferedOutputStream;
@@ -78,10 +79,10 @@ final class Supervisor implements AutoCloseable {
      * @throws SetupException if it works neither with nor without them
      */
     static synchronized boolean usesNamespaces() {
-        String platform = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
-        if (!platform.matches("Linux on (amd64|aarch64)")) {
-            throw unsupported(
-                    "they need Linux on x86-64 or arm64, but this is " + platform + ". Use a Linux virtual machine");
+        Linux.require("real servers and other native programs");
+        String processor = System.getProperty("os.arch", "");
+        if (!processor.matches("amd64|aarch64")) {
+            throw unsupported("they need x86-64 or arm64, but this processor is " + processor);
         }
         if (!"false".equals(System.getProperty(NAMESPACES))
                 && obstacle(/* withNamespaces= */ true).isEmpty()) {

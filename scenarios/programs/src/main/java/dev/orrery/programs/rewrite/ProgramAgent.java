@@ -1,5 +1,6 @@
 package dev.orrery.programs.rewrite;
 
+import dev.orrery.sim.system.Linux;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -57,6 +58,10 @@ public final class ProgramAgent {
     /** Called by the virtual machine before the program's own main method. */
     public static void premain(String arguments, Instrumentation instrumentation)
             throws IOException, UnmodifiableClassException, ReflectiveOperationException {
+        // Only a constant is safe here, because the JVM must also start without sim-core on its class path.
+        if (!Linux.NAME.equals(System.getProperty("os.name"))) {
+            return;
+        }
         if (Runtime.version().feature() < 21) {
             // Earlier JDKs have no continuations.
             System.err.println("orrery: simulated programs need JDK 21 or later; this is JDK "
@@ -121,7 +126,10 @@ public final class ProgramAgent {
 
     /** Loads the agent if it is missing. This takes seconds, so it belongs before a simulation, in which it would look like an endless loop. */
     public static synchronized void load() {
-        if (!isInstalled && refusal == null && Runtime.version().feature() >= 21) {
+        if (!isInstalled
+                && refusal == null
+                && Linux.isHost()
+                && Runtime.version().feature() >= 21) {
             refusal = AgentLoader.load();
         }
     }
@@ -134,6 +142,7 @@ public final class ProgramAgent {
     /** Checks that programs can be simulated here. */
     public static void require() {
         if (!isInstalled) {
+            Linux.require("unmodified Java applications");
             throw new IllegalStateException(
                     Runtime.version().feature() < 21
                             ? "simulated programs need JDK 21 or later, and this is JDK "

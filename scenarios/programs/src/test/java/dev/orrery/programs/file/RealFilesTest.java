@@ -3,7 +3,10 @@ package dev.orrery.programs.file;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "unmodified Java applications need Linux")
 final class RealFilesTest {
     private static final String HOME = System.getProperty("java.home");
 

@@ -30,6 +30,7 @@ import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.ProgramStoppedException;
+import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.workload.Clients;
 import dev.orrery.sim.workload.RetryLog;
@@ -296,6 +297,9 @@ final class RunSetup {
             return end;
         } catch (SimulationException thrown) {
             endAfter(thrown);
+            if (thrown.getCause() instanceof SetupException setup && setup.isUnsupported()) {
+                throw setup;
+            }
             if (thrown.getCause() instanceof ProgramStoppedException
                     && options.progress().isCancelled()) {
                 return RunEnd.INTERRUPTED;

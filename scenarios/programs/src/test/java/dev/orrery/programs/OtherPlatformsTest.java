@@ -1,0 +1,64 @@
+package dev.orrery.programs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.junit.ScenarioTest;
+import dev.orrery.junit.SimulationTest;
+import dev.orrery.junit.Trial;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.Linux;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that a JVM on macOS or Windows starts with the agent, and skips the tests that need Linux. */
+final class OtherPlatformsTest {
+    /** A user's tests. */
+    static final class Trials {
+        private static final Program SERVER = Program.server((self, all) -> Thread.sleep(1_000_000));
+
+        @SimulationTest
+        void scripted(Sim sim) {
+            sim.start("a", SERVER);
+        }
+
+        @SimulationTest
+        void withATrial(Trial trial) {
+            trial.servers(1, SERVER)
+                    .clients(1, Program.client(servers -> {
+                        throw new AssertionError("a client was started");
+                    }))
+                    .run();
+        }
+
+        @Test
+        void withoutTheExtension() {
+            Sim.run(new Seed(1), this::scripted);
+        }
+
+        @ScenarioTest("one-second.yaml")
+        void fromAFile(Trial trial) {
+            withATrial(trial);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void testsAreSkippedWithTheReason(boolean withAgent) throws Exception {
+        List<String> options = new ArrayList<>(Linux.isHost() ? List.of("-Dos.name=Mac OS X") : List.of());
+        if (withAgent) {
+            options.add("-javaagent:" + LaterJdk.agent());
+        }
+        String printed = new LaterJdk(Path.of(System.getProperty("java.home")))
+                .run(options, ProgramsTest.class, "", /* minutes= */ 5, Trials.class.getName());
+        assertEquals(
+                4,
+                printed.lines()
+                        .filter(line -> line.matches(".*\t\\S+TestAbortedException: .*Linux.*"))
+                        .count(),
+                printed);
+    }
+}

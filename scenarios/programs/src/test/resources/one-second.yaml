@@ -1,0 +1,2 @@
+name: one-second
+duration: 1s
