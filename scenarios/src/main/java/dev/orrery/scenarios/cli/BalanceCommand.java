@@ -47,11 +47,11 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "%nExamples:%n",
-            "  orrery balance --nodes @upstream.conf --keys access.log",
-            "  orrery balance --nodes @nginx.conf --keys access.log --simulate",
-            "  orrery balance -n @upstream.conf -k access.log.gz --then @upstream-new.conf",
+            "  orrery balance --nodes \"@upstream.conf\" --keys access.log",
+            "  orrery balance --nodes \"@nginx.conf\" --keys access.log --simulate",
+            "  orrery balance -n \"@upstream.conf\" -k access.log.gz --then \"@upstream-new.conf\"",
             "  orrery balance -a ketama -n a,b,c=2 -k trace.csv --field user_id",
-            "  orrery balance -n @cluster-nodes.txt -k keys.txt --threshold 1.25"
+            "  orrery balance -n \"@cluster-nodes.txt\" -k keys.txt --threshold 1.25"
         })
 final class BalanceCommand extends Subcommand {
 
@@ -86,7 +86,7 @@ final class BalanceCommand extends Subcommand {
             paramLabel = "LIMIT",
             description =
                     "Exit with 1 if max/mean of requests exceeds this number, such as 1.25. Other limits: keys=1.1,"
-                            + " bytes=1.5, replicas=1.2, moved=10%%, 'requests<1.25'. Can be repeated.")
+                            + " bytes=1.5, replicas=1.2, moved=10%%, \"requests < 1.25\". Can be repeated.")
     private List<String> thresholds = new ArrayList<>();
 
     @Option(names = "--no-ranking", description = "Measure only your algorithm, which is faster.")

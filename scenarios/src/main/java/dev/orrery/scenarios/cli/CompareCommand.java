@@ -70,7 +70,7 @@ import picocli.CommandLine.Parameters;
             "  orrery compare raft-leader-isolated --system raft-kv,multi-paxos-kv",
             "  orrery compare raft-nemesis --set nemesis=null --seeds 10000 --resume",
             "  orrery compare before.log after.log",
-            "  orrery compare old.yaml new.yaml --json | jq '.variants[0].result'"
+            "  orrery compare old.yaml new.yaml --json | jq \".variants[0].result\""
         })
 final class CompareCommand extends Subcommand {
 

@@ -4,8 +4,10 @@ import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.seeds.FullHeapException;
+import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.system.SetupException;
 import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -41,6 +43,9 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
         if (error instanceof UnreadableFileException) {
             return error.getMessage();
         }
+        if (error instanceof InvalidPathException invalid) {
+            return "error: " + describe(invalid);
+        }
         String message = error instanceof FolderException || error instanceof SetupException
                 ? error.getMessage()
                 : OptionalLibraries.explain(error);
@@ -48,5 +53,11 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
             message = ProviderErrorMessages.explain(error, Orrery.class.getClassLoader());
         }
         return message == null ? null : "error: " + message;
+    }
+
+    /** Describes a path that this platform does not allow. On Windows, that includes a wildcard that matches no file. */
+    static String describe(InvalidPathException invalid) {
+        return ControlCharacters.escape(
+                "no file can have the path '" + invalid.getInput() + "': " + invalid.getReason());
     }
 }

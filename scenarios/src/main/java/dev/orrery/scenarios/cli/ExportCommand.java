@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.export.Window;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
+import dev.orrery.scenarios.cli.output.ConsoleWriter.Content;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.export.ExportedRun;
@@ -106,6 +107,11 @@ final class ExportCommand extends Subcommand {
     @FunctionalInterface
     private interface Document {
         void writeTo(Writer out) throws IOException, NotDeterministicException;
+    }
+
+    @Override
+    Content content() {
+        return Content.FILE;
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,7 +51,7 @@ final class HelpCommand extends Subcommand {
         if (width < command.getUsageHelpWidth()) {
             NarrowHelp.of(command, width).forEach(out::println);
         } else {
-            command.usage(out, command.getColorScheme());
+            command.usage(out, Terminal.showsColour(System.getenv()) ? Ansi.ON : Ansi.OFF);
         }
         out.flush();
     }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "  orrery list faults",
             "  orrery list zone lost",
             "  orrery list scenarios hash",
-            "  orrery list systems --json | jq '.[].options'"
+            "  orrery list systems --json | jq \".[].options\""
         })
 final class ListCommand extends Subcommand {
 

@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
             "  orrery maelstrom -w echo --bin ~/go/bin/maelstrom-echo --time-limit 10",
             "  orrery maelstrom -w broadcast --bin node --node-count 5 --time-limit 20 --rate 10 --nemesis partition",
             "  orrery maelstrom -w broadcast --bin node.py --nemesis partition --seeds 200",
-            "  orrery maelstrom -w broadcast --bin node.wasm --latency 100 --threshold 'msgs-per-op < 30'"
+            "  orrery maelstrom -w broadcast --bin node.wasm --latency 100 --threshold \"msgs-per-op < 30\""
         })
 final class MaelstromCommand extends Subcommand {
 

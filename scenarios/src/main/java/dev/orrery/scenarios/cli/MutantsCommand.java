@@ -57,7 +57,7 @@ import picocli.CommandLine.Option;
             "  orrery mutants --correct --hunt --seeds 200000",
             "  orrery mutants --correct --family raft --coverage",
             "  orrery mutants --hunt raft-nemesis --seeds 500",
-            "  orrery mutants --json | jq '.[] | select(.found | not)'"
+            "  orrery mutants --json | jq \".[] | select(.found | not)\""
         })
 final class MutantsCommand extends Subcommand {
     /** The file with the results. */

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import dev.orrery.scenarios.cli.help.CommandGroup;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.VersionProvider;
+import dev.orrery.scenarios.cli.output.ConsoleWriter;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.LatestRun;
 import java.io.FileDescriptor;
@@ -97,12 +98,14 @@ public final class Orrery {
     }
 
     private static int execute(String[] args) {
-        PrintWriter err = new PrintWriter(System.err, true, Terminal.charset());
+        PrintWriter out = new ConsoleWriter(System.out, Terminal.charset("stdout"));
+        PrintWriter err = new ConsoleWriter(System.err, Terminal.charset("stderr"));
+        // What a user's system or a library prints is not part of the result.
+        System.setOut(System.err);
         try {
-            CommandLine command = commandLine(args);
-            int exitCode = command.execute(args);
-            boolean unprinted = command.getOut().checkError() || System.out.checkError();
-            return unprinted ? unprinted(exitCode, err) : exitCode;
+            int exitCode = commandLine(args).setOut(out).setErr(err).execute(args);
+            err.flush();
+            return out.checkError() ? unprinted(exitCode, err) : exitCode;
         } catch (RuntimeException | Error error) {
             return ExecutionErrorHandler.report(error, err);
         }

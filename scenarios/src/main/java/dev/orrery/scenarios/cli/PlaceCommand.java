@@ -5,6 +5,7 @@ import dev.orrery.algorithms.hashing.TableEntry;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.cli.options.KeyOptions;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
+import dev.orrery.scenarios.cli.output.ConsoleWriter;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
@@ -43,9 +44,9 @@ import picocli.CommandLine.Parameters;
         footer = {
             "%nExamples:%n",
             "  orrery place --nodes a,b,c user:42",
-            "  orrery place --algorithm redis --nodes a,b,c 'user:{42}:name'",
-            "  orrery place --algorithm ketama --nodes @ketama.servers --keys keys.txt",
-            "  orrery place --nodes @upstream.conf --keys access.log --field url",
+            "  orrery place --algorithm redis --nodes a,b,c \"user:{42}:name\"",
+            "  orrery place --algorithm ketama --nodes \"@ketama.servers\" --keys keys.txt",
+            "  orrery place --nodes \"@upstream.conf\" --keys access.log --field url",
             "  orrery place --algorithm jump --nodes a,b,c,d --hashed 7036915148532262134",
             "  orrery place -n a=2@east,b@east,c@west -r 2 --across-zones user:42",
             "  orrery place --nodes a,b,c --then a,b,c,d --keys keys.txt",
@@ -85,7 +86,8 @@ final class PlaceCommand extends Subcommand {
         chosen.warnings().forEach(warning -> report("warning: " + warning));
         int replicas = keyOptions.replicas(chosen);
         check(chosen, replicas);
-        OutputStream out = new BufferedOutputStream(System.out, 1 << 16);
+        OutputStream out = new BufferedOutputStream(
+                out() instanceof ConsoleWriter console ? console.stream() : System.out, 1 << 16);
         try {
             try {
                 if (table) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLDecoder;
@@ -56,7 +57,7 @@ final class ProviderErrorMessages {
 
     private static String path(URL file) {
         String decoded = URLDecoder.decode(file.toString().replace("+", "%2B"), StandardCharsets.UTF_8);
-        return decoded.replaceFirst("^(jar:)?file:", "");
+        return new File(decoded.replaceFirst("^(jar:)?file:", "")).getPath();
     }
 
     private static String reason(String message, String service, @Nullable Throwable cause) {

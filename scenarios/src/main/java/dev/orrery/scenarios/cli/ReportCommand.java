@@ -58,8 +58,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "%nExamples:%n",
-            "  orrery report access.log --log-format @nginx.conf",
-            "  orrery report results.jtl --threshold 'p99<500ms' --threshold 'failed<1%%'",
+            "  orrery report access.log --log-format \"@nginx.conf\"",
+            "  orrery report results.jtl --threshold \"p99 < 500ms\" --threshold \"failed < 1%%\"",
             "  orrery report runs/latest --open",
             "  orrery report runs",
             "  orrery report store/latest/history.edn",
@@ -105,8 +105,9 @@ final class ReportCommand extends Subcommand {
     @Option(
             names = "--threshold",
             paramLabel = "LIMIT",
-            description = "For a log or history: exit with 1 unless a limit is met, such as 'p99<500ms', 'failed<1%%',"
-                    + " 'failed.5xx<0.1%%', 'throughput>100/s' or 'GET /cart:p95<1s'. Can be repeated.")
+            description =
+                    "For a log or history: exit with 1 unless a limit is met, such as \"p99 < 500ms\", \"failed < 1%%\","
+                            + " \"failed.5xx < 0.1%%\", \"throughput > 100/s\" or 'GET /cart:p95<1s'. Can be repeated.")
     private List<String> thresholds = new ArrayList<>();
 
     @Option(names = "--json", description = "For a log or history: print the report as JSON instead of text.")

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.scenarios.cli.output.ConsoleWriter.Content;
 import dev.orrery.scenarios.language.keys.ScenarioReference;
 import dev.orrery.scenarios.language.keys.ScenarioSchema;
 import picocli.CommandLine.Command;
@@ -26,6 +27,11 @@ final class SchemaCommand extends Subcommand {
 
     @Option(names = "--markdown", description = "Print the reference for all keys as Markdown instead.")
     private boolean markdown;
+
+    @Override
+    Content content() {
+        return markdown ? Content.FILE : Content.JSON;
+    }
 
     @Override
     int execute() {

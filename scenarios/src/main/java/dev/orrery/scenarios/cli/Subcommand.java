@@ -2,6 +2,8 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.cli.options.VersionProvider;
+import dev.orrery.scenarios.cli.output.ConsoleWriter;
+import dev.orrery.scenarios.cli.output.ConsoleWriter.Content;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
@@ -27,8 +29,19 @@ abstract class Subcommand implements Callable<Integer> {
     /** Runs the command with its parsed options, and returns the exit code. */
     abstract int execute() throws Exception;
 
+    /** Returns the kind of output that the parsed options ask for. */
+    Content content() {
+        if (isGiven("--markdown") || isGiven("--man")) {
+            return Content.FILE;
+        }
+        return isGiven("--json") ? Content.JSON : Content.TEXT;
+    }
+
     @Override
     public final Integer call() throws Exception {
+        if (out() instanceof ConsoleWriter console) {
+            console.setContent(content());
+        }
         try {
             return execute();
         } catch (UsageException | RunFolderException | UnreadableRunException invalid) {

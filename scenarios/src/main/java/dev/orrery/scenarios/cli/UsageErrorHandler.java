@@ -4,6 +4,7 @@ import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.sim.history.ControlCharacters;
 import java.io.PrintWriter;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,9 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
         if (error.getArgSpec() != null && error.getValue() != null && isChoice(error.getArgSpec())) {
             return unknownChoice(error.getArgSpec(), error.getValue());
         }
-        return String.valueOf(error.getMessage());
+        return error.getCause() instanceof InvalidPathException invalid
+                ? ExecutionErrorHandler.describe(invalid)
+                : String.valueOf(error.getMessage());
     }
 
     /** Returns whether an option or argument accepts only certain words. */

@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "%nExamples:%n",
             "  orrery validate my-scenario.yaml",
-            "  orrery validate scenarios/*.yaml --json | jq '.[].code'",
+            "  orrery validate scenarios/*.yaml --json | jq \".[].code\"",
             "  cat my-scenario.yaml | orrery validate -"
         })
 final class ValidateCommand extends Subcommand {

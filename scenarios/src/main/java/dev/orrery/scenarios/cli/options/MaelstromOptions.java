@@ -158,7 +158,7 @@ public final class MaelstromOptions {
     @Option(
             names = "--threshold",
             paramLabel = "LIMIT",
-            description = "A limit on a metric, such as 'msgs-per-op < 30' or 'stable-latency.p50 < 400ms'. Can be"
+            description = "A limit on a metric, such as \"msgs-per-op < 30\" or \"stable-latency.p50 < 400ms\". Can be"
                     + " repeated.")
     private List<String> thresholds = List.of();
 
@@ -272,7 +272,7 @@ public final class MaelstromOptions {
             Matcher parts = THRESHOLD.matcher(threshold);
             if (!parts.matches()) {
                 throw new UsageException("--threshold '" + threshold
-                        + "' is not a metric with a limit; put it in quotes, such as 'msgs-per-op < 30'");
+                        + "' is not a metric with a limit; put it in quotes, such as \"msgs-per-op < 30\"");
             }
             limits.computeIfAbsent(parts.group(1), first -> new ArrayList<>()).add(parts.group(2));
         }

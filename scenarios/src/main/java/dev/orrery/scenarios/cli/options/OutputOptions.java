@@ -61,6 +61,11 @@ public final class OutputOptions {
             case AUTO -> Terminal.showsColour(System.getenv()) ? Ansi.ON : Ansi.OFF;
         };
         return new CommandOutput(
-                command.getOut(), command.getErr(), new StatusSymbols(ansi, Terminal.charset()), quiet, verbose, json);
+                command.getOut(),
+                command.getErr(),
+                new StatusSymbols(ansi, Terminal.charset("stdout")),
+                quiet,
+                verbose,
+                json);
     }
 }

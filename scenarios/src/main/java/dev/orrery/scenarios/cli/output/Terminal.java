@@ -67,15 +67,17 @@ public final class Terminal {
         return isOutput() && !"dumb".equals(environment.get("TERM"));
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Console.isTerminal needs Java 22.
     private static boolean is(String stream) {
+        // On Windows, picocli takes TERM=xterm for a terminal even if the output is redirected.
         return TERMINALS == null
-                ? Ansi.AUTO.enabled()
+                ? System.console() != null && Ansi.AUTO.enabled()
                 : List.of(TERMINALS.split(",", -1)).contains(stream);
     }
 
-    /** Returns the charset of standard output; ASCII if it is unknown. */
-    public static Charset charset() {
-        for (String property : List.of("stdout.encoding", "sun.stdout.encoding", "native.encoding")) {
+    /** Returns the charset of {@code stdout} or {@code stderr}; ASCII if it is unknown. */
+    public static Charset charset(String stream) {
+        for (String property : List.of(stream + ".encoding", "sun." + stream + ".encoding", "native.encoding")) {
             String name = System.getProperty(property);
             if (name != null && Charset.isSupported(name)) {
                 return Charset.forName(name);
