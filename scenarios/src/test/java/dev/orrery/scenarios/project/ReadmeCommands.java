@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * Reads the commands in a Markdown page, with their documented output. A command is a line that begins with {@code $}
  * in a block fenced as {@code sh}; the lines after it, up to the next command, are its output. There, {@code …} matches
- * any text, and a line that is only {@code …} matches any lines. A comment {@code # exit N} after the command gives an
+ * any text, and a line that is only {@code …} matches any lines. A last line {@code # exit code N} gives an
  * exit code other than 0. A comment {@code <!-- file: NAME -->} before a block writes the block to that file, or compares it with the
  * file if the name has a directory. A shell block that
  * must not be run has a comment with the reason before it: {@code <!-- not run: reason -->}.
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class ReadmeCommands {
 
     private static final Pattern FILE = Pattern.compile("<!-- file: (\\S+) -->");
-    private static final Pattern EXIT = Pattern.compile(".*# exit (\\d+)\\s*");
+    private static final Pattern EXIT = Pattern.compile("# exit code (\\d+)");
 
     /**
      * A command with its documented result.
@@ -156,9 +156,10 @@ final class ReadmeCommands {
             while (next < to && !page.get(next).startsWith("$ ")) {
                 next++;
             }
-            Matcher exit = EXIT.matcher(text);
+            Matcher exit = EXIT.matcher(page.get(next - 1));
             int exitCode = exit.matches() ? Integer.parseInt(exit.group(1)) : 0;
-            commands.add(new Command(i + 1, text, exitCode, List.copyOf(page.subList(i + 1, next))));
+            commands.add(new Command(
+                    i + 1, text, exitCode, List.copyOf(page.subList(i + 1, exit.matches() ? next - 1 : next))));
             i = next;
         }
         return commands;

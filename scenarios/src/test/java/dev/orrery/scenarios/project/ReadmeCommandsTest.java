@@ -11,12 +11,12 @@ final class ReadmeCommandsTest {
 
     @Test
     void commandHasExpectedOutputAndExitCode() {
-        List<Command> commands = ReadmeCommands.of(
-                List.of("# Name", "", "```sh", "$ one --fast", "first", "second", "$ two   # exit 3", "```", "text"));
+        List<Command> commands = ReadmeCommands.of(List.of(
+                "# Name", "", "```sh", "$ one --fast", "first", "second", "$ two", "# exit code 3", "```", "text"));
         assertEquals(
                 List.of(
                         new Command(4, "one --fast", 0, List.of("first", "second")),
-                        new Command(7, "two   # exit 3", 3, List.of())),
+                        new Command(7, "two", 3, List.of())),
                 commands);
     }
 
