@@ -1,5 +1,6 @@
 package dev.orrery.junit;
 
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.run.Breakpoint;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.seeds.SeedRange;
@@ -110,7 +111,9 @@ final class Settings {
                                 : test.getPackageName().length() + 1);
         // Failsafe runs these classes, after it has built the jar that they may start.
         boolean isIntegration = name.matches("IT[A-Z].*|.*IT(Case)?");
-        return (isIntegration ? "mvn verify -Dit.test='" : "mvn test -Dtest='") + name + "#" + method + "' -D" + SEED
-                + "=" + seed.brief();
+        String option = Reproduction.quoted("-D" + SEED + "=" + seed.brief());
+        return isIntegration
+                ? "mvn verify " + Reproduction.quoted("-Dit.test=" + name + "#" + method) + " " + option
+                : "mvn test -Dtest=" + Reproduction.quoted(name + "#" + method) + " " + option;
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.junit.example.StoreTrials;
+import dev.orrery.scenarios.invocation.Reproduction;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +58,10 @@ final class SeedsTest {
         String failure = Launched.run(StoreTrials.class, "failsFromSeed7On", "orrery.shrink", "0s")
                 .failure();
         assertTrue(failure.startsWith("seed 0x7 fails, and the 7 seeds before it pass: not this one"), failure);
-        assertTrue(failure.endsWith("mvn test -Dtest='StoreTrials#failsFromSeed7On' -Dorrery.seed=0x7"), failure);
+        assertTrue(
+                failure.endsWith("mvn test -Dtest=" + Reproduction.quoted("StoreTrials#failsFromSeed7On") + " "
+                        + Reproduction.quoted("-Dorrery.seed=0x7")),
+                failure);
     }
 
     @Test

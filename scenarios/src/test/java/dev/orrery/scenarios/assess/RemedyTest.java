@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.Profile;
@@ -45,7 +46,7 @@ final class RemedyTest {
                         "ttl: 20, loop_wait: 10, retry_timeout: 5",
                         "synchronous_mode: true, synchronous_commit: on",
                         "--set workload.driver.attempt-timeout=100ms",
-                        "--set 'workload.driver.retry={budget: 10%}'"),
+                        "--set " + Reproduction.quoted("workload.driver.retry={budget: 10%}")),
                 Remedy.all(Product.of("postgres-patroni", false)).stream()
                         .map(Remedy::words)
                         .toList());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.brittle.Brittle;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.invocation.Reproduction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -178,7 +179,9 @@ final class CompareCommandTest {
         Outcome outcome = compare("--set", "thresholds.throughput=> 500/s");
         assertEquals(1, outcome.exitCode(), outcome::toString);
         assertTrue(
-                outcome.out().contains("run " + file + " --seed 0x0 --set 'thresholds.throughput=> 500/s'\n"),
+                outcome.out()
+                        .contains("run " + Reproduction.quoted(file.toString()) + " --seed 0x0 --set "
+                                + Reproduction.quoted("thresholds.throughput=> 500/s") + "\n"),
                 outcome::out);
     }
 

@@ -73,8 +73,8 @@ public record Reproduction(String scenario, Seed seed, List<String> options) {
     /** Quotes a word for cmd and PowerShell, or else for a POSIX shell, if necessary. */
     public static String quoted(String word, boolean isWindows) {
         if (isWindows) {
-            // Backslashes are special only before a quote.
-            return word.matches("[A-Za-z0-9_./\\\\:=+-]+")
+            // PowerShell splits an option such as -Da.b at the dot. Backslashes are special only before a quote.
+            return word.matches("(?!~|-\\w.*\\.)[A-Za-z0-9_./\\\\:=+~-]+")
                     ? word
                     : '"' + word.replaceAll("(\\\\+)(?=\"|$)", "$1$1").replace("\"", "\"\"") + '"';
         }

@@ -156,7 +156,10 @@ public final class TraceComparison extends OutputStream {
             if (b == '\n') {
                 return bytes.toByteArray();
             }
-            bytes.write(b);
+            // JSON escapes a carriage return, so this one is from a checkout on Windows.
+            if (b != '\r') {
+                bytes.write(b);
+            }
         }
         return null;
     }

@@ -152,7 +152,7 @@ public record TraceFile(
                 for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                     int begin = 0;
                     for (int i = 0; i < read; i++) {
-                        hash = (hash ^ (buffer[i] & 0xFF)) * PRIME;
+                        hash = buffer[i] == '\r' ? hash : (hash ^ (buffer[i] & 0xFF)) * PRIME;
                         if (buffer[i] == '\n') {
                             line.write(buffer, begin, i - begin);
                             begin = i + 1;

@@ -288,7 +288,9 @@ final class RunFolderTest {
 
     static Path linkOrSkip(Path link, Path target) {
         try {
-            return Files.createSymbolicLink(link, target);
+            Files.createSymbolicLink(link, target);
+            Assumptions.assumeTrue(Files.isSymbolicLink(link), "this file system ignores symbolic links");
+            return link;
         } catch (IOException | UnsupportedOperationException noLinks) {
             return Assumptions.abort("symbolic links cannot be created here: " + noLinks);
         }
