@@ -66,6 +66,7 @@ final class RedactionTest {
                 "redis: [requirepass hunter2]",
                 "redis: ['MASTERAUTH \"hunter2\"']",
                 "redis: ['user app on >another >hunter2 ~* +@all']",
+                "environment: {URL: 'jdbc:postgresql://db/a?password=hunter2&ssl=true'}",
                 "redis: [tls-key-file-pass hunter2]",
                 "postgres: {settings: ['primary_conninfo=host=a password=hunter2 port=1']}",
                 "postgres: {settings: ['primary_conninfo=postgres://me:hunter2@a/b']}",
@@ -87,5 +88,12 @@ final class RedactionTest {
     @Test
     void queriesAndPathParametersAreHidden() {
         assertEquals("/a?… /b;… cd /c;ls", SERVICES.inText("/a?t=1 /b;id=2 cd /c;ls"));
+    }
+
+    @Test
+    void passwordOfARealServerIsHidden() {
+        assertFalse(new Redaction("system: {name: real-redis, options: {config: masterauth hunter2}}")
+                .scenario()
+                .contains("hunter2"));
     }
 }

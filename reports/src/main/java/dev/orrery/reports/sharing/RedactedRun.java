@@ -3,6 +3,7 @@ package dev.orrery.reports.sharing;
 import dev.orrery.scenarios.explain.FailureProbability;
 import dev.orrery.scenarios.folder.Insight;
 import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.run.NodeLog;
@@ -43,9 +44,12 @@ public final class RedactedRun {
 
     private String resultField(String field, String text) {
         return switch (field) {
-            case "key", "state", "states" -> redaction.inText(text);
-            case "message", "words", "notExercised", "notices", "reason", "sentence", "object", "why", "description" ->
-                redaction.inSentence(text);
+            case "key", "state", "states", "sentence", "object", "why" -> redaction.inText(text);
+            case "message" -> redaction.inMessage(text);
+            case "words", "notExercised", "notices", "reason", "description" -> redaction.inSentence(text);
+            case "config" -> redaction.withoutPasswords(text);
+            // The page replaces a private override by its hash.
+            case "overrides" -> Overrides.shown(text).equals(text) ? redaction.inSentence(text) : text;
             case "scenario" -> text;
             default -> redaction.withoutKeys(text);
         };
@@ -64,13 +68,14 @@ public final class RedactedRun {
     }
 
     private NodeLog.Line line(NodeLog.Line line) {
-        if (line.source().equals(NodeLog.FAULT)) {
-            return line;
-        }
-        return new NodeLog.Line(
-                line.at(),
-                line.source(),
-                line.isByOrrery() ? redaction.inSentence(line.text()) : redaction.inText(line.text()));
+        String text = line.text();
+        String shown = switch (line.source()) {
+            case NodeLog.FAULT -> text;
+            case NodeLog.ORRERY -> redaction.inSentence(text);
+            case NodeLog.FAILED -> redaction.inMessage(text);
+            default -> text.startsWith(NodeLog.REMARK) ? redaction.inSentence(text) : redaction.inText(text);
+        };
+        return new NodeLog.Line(line.at(), line.source(), shown);
     }
 
     private Operation operation(Operation raw) {

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.scenarios.language.form.Flow;
+import dev.orrery.scenarios.run.NodeLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,11 +36,11 @@ public final class Redaction {
     private static final Pattern JSON_STRING = Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")(:?)");
 
     /** The start of one of Orrery's sentences, up to the colon, quote or path with which it quotes a program. */
-    private static final Pattern LEAD_IN = Pattern.compile("((prints \")?orrery: )?[^:\"'/=\\[{]*");
+    private static final Pattern LEAD_IN = Pattern.compile("((prints \")?" + NodeLog.REMARK + ")?[^:\"'/=\\[{]*");
 
     private static final Pattern PLAIN_WORDS = Pattern.compile("[A-Z]?[a-z -]+");
-    private static final Pattern PROGRAM_INPUT = Pattern.compile(
-            "/(services/[^/]+|test)/(command|prepare|ready|run|verify|files|roles|redis|postgres)(/.*)?");
+    private static final Pattern FREE_TEXT = Pattern.compile(
+            "/description|/(services/[^/]+|test)/(command|prepare|ready|run|verify|files|roles|redis|postgres)(/.*)?");
 
     /** The variable's name by value. A value comes before the shorter values that it may contain. */
     private final Map<String, String> variables =
@@ -50,10 +51,12 @@ public final class Redaction {
     private final String scenario;
     private boolean isRewritten;
     private boolean isCollected;
+    private boolean hasHistory;
 
     /** Creates the filter for a scenario's YAML. */
     public Redaction(String yaml) {
-        isActive = PRIVATE.matcher(yaml).find();
+        isActive =
+                PRIVATE.matcher(yaml).find() || Overrides.PASSWORD.matcher(yaml).find();
         scenario = isActive ? rewrite(yaml) : yaml;
     }
 
@@ -73,6 +76,7 @@ public final class Redaction {
                         || root.at("services", value) != null
                         || root.at("services", value.replaceFirst("-\\d+$", ""), "replicas") != null);
         isCollected = true;
+        hasHistory = root.at("test", "history") != null;
         String written = write(root, "", 0).strip();
         return isRewritten ? InputNotes.comments(InputNotes.in(yaml)) + written : yaml;
     }
@@ -110,20 +114,21 @@ public final class Redaction {
         }
         if ((path + "/").contains("/environment/")) {
             // A program sends the password of a URL by itself.
-            addPasswords(text);
+            withoutPasswords(text);
             return shown;
         }
-        if (path.matches("/services/[^/]+/(redis|postgres).*")) {
-            shown = addPasswords(text);
+        if (path.matches("/services/[^/]+/(redis|postgres).*|/system/options/config")) {
+            shown = withoutPasswords(text);
         }
         if (isCollected) {
-            shown = PROGRAM_INPUT.matcher(path).matches() ? inText(shown) : withoutKeys(shown);
+            shown = FREE_TEXT.matcher(path).matches() ? inText(shown) : withoutKeys(shown);
             isRewritten |= !shown.equals(text);
         }
         return ((Scalar) node).plain() && shown.equals(text) ? text : Flow.quoted(shown);
     }
 
-    private String addPasswords(String setting) {
+    /** Returns a database setting without its passwords. The first pass also collects them. */
+    String withoutPasswords(String setting) {
         return replace(
                 Overrides.PASSWORD,
                 setting,
@@ -173,6 +178,11 @@ public final class Redaction {
     public String inSentence(String sentence) {
         Matcher leadIn = LEAD_IN.matcher(sentence);
         return withoutValues(sentence, leadIn.lookingAt() ? leadIn.end() : 0);
+    }
+
+    /** Filters a check's message. A check of a history quotes keys and values anywhere in its message. */
+    public String inMessage(String message) {
+        return hasHistory ? inText(message) : inSentence(message);
     }
 
     /** Replaces the values in one pass, so that no value matches the name of another. Plain words stay before an index. */
@@ -229,6 +239,7 @@ public final class Redaction {
     public String inEvent(String json) {
         return inJson(json, (field, text) -> switch (field) {
             case "text", "key", "value" -> inText(text);
+            case "msg" -> inMessage(text);
             case "what", "nodes", "to", "from", "type", "kind" -> withoutKeys(text);
             default -> inSentence(text);
         });

@@ -89,7 +89,7 @@ record SavedCaseReplay(
         String name = name(file);
         String check = saved.signature().check();
         Subject subject = saved.subject();
-        String reason = new Redaction(subject == null ? "" : subject.text()).inSentence(replay.reason());
+        String reason = new Redaction(subject == null ? "" : subject.text()).inMessage(replay.reason());
         report.add(name, verdict, replay.outcome(), check + (reason.isEmpty() ? "" : "; " + reason));
         if (!output.isDetailed()) {
             return;

@@ -63,7 +63,7 @@ final class Groups {
                 old.signature(),
                 old.count(),
                 old.seeds(),
-                redaction.inSentence(old.message()),
+                redaction.inMessage(old.message()),
                 old.shortest(),
                 old.events()));
     }

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Looks for a canary in all file names, and in all files that are meant for sharing. */
 @Tag("slow")
 final class PrivateInputTest {
-    private static final String CANARY = "CANARY";
-    private static final String SET = " --set test.environment.TOKEN=CANARY-4711";
+    private static final String CANARY = "canary";
+    private static final String SET = " --set test.environment.TOKEN=canary-4711";
 
     @TempDir
     private Path folder = Path.of("");
@@ -40,7 +40,7 @@ final class PrivateInputTest {
         duration: 2s
         faults: [{kill: api, at: 500ms, for: 500ms}, {delay: {by: 1ms}, at: 0s, for: 2s}]
         services:
-          api: {command: 'while sleep 0.3; do echo key $KEY; done', mount: [], environment: [KEY=CANARY<&>key]}
+          api: {command: 'while sleep 0.3; do echo key $KEY; done', mount: [], environment: [KEY=canary<&>key]}
         test: {run: 'sleep 0.7; echo $TOKEN; sleep 1', verify: 'echo token $TOKEN; test -z "$TOKEN"', mount: []}
         """);
         orrery(1, "run ~/own.yaml --seed 1 --charts --out ~/out" + SET);
@@ -104,13 +104,14 @@ final class PrivateInputTest {
         services: {api: {command: sleep 1000, mount: []}}
         test:
           mount: []
-          environment: {KEY: CANARY-key, VALUE: CANARY-value-that-is-too-long-for-a-label}
+          environment: {KEY: canary-key, VALUE: canary-value-that-is-too-long-for-a-label}
           history: /data/history.jsonl
           run: |
             op() { sleep 0.1; echo '{"process":0,"type":"'$1'","f":"'$2'","key":"'$KEY'","value":'$3'}' >> /data/history.jsonl; }
             op invoke write '"a"'; op ok write '"a"'; op invoke read null; op ok read '"'$VALUE'"'
         """);
         orrery(1, "run ~/own.yaml --seed 1 --charts --out ~/out");
+        orrery(1, "sweep ~/own.yaml --seeds 1 --junit ~/sweep.xml --out ~/out");
         assertTrue(Files.readString(files(".*/history.edn").get(0)).contains(CANARY));
         assertNoCanary();
     }
@@ -119,7 +120,7 @@ final class PrivateInputTest {
     void replayedUrlsStayPrivate() throws IOException {
         Files.writeString(
                 folder.resolve("log.csv"),
-                "at_ms,work_ms,key\n0,5,/a?token=CANARY\n9,5,/b;id=CANARY\n20,5,/reset/CANARY\n");
+                "at_ms,work_ms,key\n0,5,/a?token=canary\n9,5,/b;id=canary\n20,5,/reset/canary\n");
         for (String source : List.of("arrivals", "keys")) {
             Files.writeString(
                     folder.resolve("own.yaml"),

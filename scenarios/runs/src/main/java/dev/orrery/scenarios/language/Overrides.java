@@ -33,7 +33,7 @@ public record Overrides(List<String> arguments) {
     /** A password in a URL, or in a setting of Redis or PostgreSQL. The first group is the text before it, and the second is the password. */
     public static final Pattern PASSWORD = Pattern.compile(
             "(?i)(://[^\\s/:@]*:(?=[^\\s/]*@)|(?:requirepass|masterauth|auth-pass +\\S+|-pass) +|password *= *|(?:\\buser |\\G(?!^))[^>\\n]*? >)"
-                    + "(\"[^\"]*\"|'[^']*'|(?<=:)[^\\s/]+(?=@)|[^\\s\"']+)");
+                    + "(\"[^\"]*\"|'[^']*'|(?<=:)[^\\s/]+(?=@)|(?<=[?&;]password=)[^\\s&;]+|[^\\s\"']+)");
 
     private static final Pattern ARGUMENT = Pattern.compile("[^\\s=.]+(\\.[^\\s=.]+)*=.*");
     private static final Pattern PRIVATE = Pattern.compile("\\.environment[.=]|environment['\" ]*:|arrivals[=: ]+\\[");

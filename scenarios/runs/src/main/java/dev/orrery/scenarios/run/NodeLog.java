@@ -28,13 +28,13 @@ public final class NodeLog implements Observer {
     public static final String FAULT = "fault";
 
     /** The source of the lines about the phases of a run. */
-    static final String ORRERY = "orrery";
+    public static final String ORRERY = "orrery";
 
     /** The source of the lines with a failure. */
-    static final String FAILED = "FAILED";
+    public static final String FAILED = "FAILED";
 
     /** The start of what Orrery adds to a program's output. */
-    static final String REMARK = "orrery: ";
+    public static final String REMARK = "orrery: ";
 
     /** The time before an exit in which a program's output may give the reason. */
     private static final long LAST_WORDS_NANOS = 1_000_000_000;
@@ -49,11 +49,6 @@ public final class NodeLog implements Observer {
      */
     @API(status = INTERNAL)
     public record Line(long at, String source, String text) {
-        /** Returns whether Orrery wrote this line, and not a program. */
-        public boolean isByOrrery() {
-            return List.of(FAULT, ORRERY, FAILED).contains(source) || text.startsWith(REMARK);
-        }
-
         /** Returns the line with its time, and with its source in a column of this width. */
         public String format(int width) {
             return String.format(
