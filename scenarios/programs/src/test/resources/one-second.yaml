@@ -1,2 +1,3 @@
 name: one-second
 duration: 1s
+workload: {name: register}

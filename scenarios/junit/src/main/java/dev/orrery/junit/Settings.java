@@ -7,6 +7,7 @@ import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,6 +112,8 @@ final class Settings {
                                 : test.getPackageName().length() + 1);
         // Failsafe runs these classes, after it has built the jar that they may start.
         boolean isIntegration = name.matches("IT[A-Z].*|.*IT(Case)?");
+        // PowerShell would expand the $ of a nested class inside the double quotes that cmd needs.
+        name = File.separatorChar == '/' ? name : name.replace('$', '*');
         String option = Reproduction.quoted("-D" + SEED + "=" + seed.brief());
         return isIntegration
                 ? "mvn verify " + Reproduction.quoted("-Dit.test=" + name + "#" + method) + " " + option

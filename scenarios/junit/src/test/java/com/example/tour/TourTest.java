@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.junit.Launched;
+import dev.orrery.scenarios.invocation.Reproduction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,11 @@ final class TourTest {
         Matcher block = Pattern.compile("(?s)void aReadSeesTheLastWrite.*?```text\\n(.*?)```")
                 .matcher(Files.readString(Path.of("../../docs/java.md")));
         assertTrue(block.find(), "the page shows no output");
-        String expected = block.group(1).strip().replace("StoreTest", "Tour");
+        String expected = block.group(1)
+                .strip()
+                .replace("StoreTest", "Tour")
+                .replace("'Tour#aReadSeesTheLastWrite'", Reproduction.quoted("Tour#aReadSeesTheLastWrite"))
+                .replace("-Dorrery.seed=0x0", Reproduction.quoted("-Dorrery.seed=0x0"));
         String pattern = Pattern.quote(expected).replace("…", "\\E.*?\\Q");
         String printed = Launched.run(Tour.class, "aReadSeesTheLastWrite", "orrery.shrink", "60s")
                 .failure();

@@ -97,10 +97,7 @@ final class BalanceCommand extends Subcommand {
             description = "Do not write chart files. The HTML report still contains the" + " charts.")
     private boolean noCharts;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "The directory for the report. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--out", paramLabel = "DIR", description = "The directory for the report. Default: runs/balance.")
     private Path out = Path.of("runs/balance");
 
     @Option(names = "--json", description = "Print the report as JSON instead of text.")

@@ -30,7 +30,7 @@ final class SchemaCommand extends Subcommand {
 
     @Override
     Content content() {
-        return markdown ? Content.FILE : Content.JSON;
+        return markdown ? super.content() : Content.JSON;
     }
 
     @Override

@@ -128,7 +128,9 @@ final class RollingBackendsTest {
         String options = "--base duration=15s --set system.nodes=2,4";
         String out = command("sweep", "--set", "system.nodes=2,4", "--set", "duration=15s");
 
-        assertTrue(out.contains("orrery compare " + directory.resolve("rolling.yaml") + " " + options), out);
+        assertTrue(
+                out.replace("\"", "").contains("orrery compare " + directory.resolve("rolling.yaml") + " " + options),
+                out);
         assertTrue(command("compare", options.split(" ", -1)).contains("system.nodes=4"), "seeds 0 and 1");
         assertTrue(command("sweep", "--set", "description=a,b").contains("2 run"), "seeds 0 and 1");
         assertFalse(command("sweep", "--set", "system.nodes=2,x").contains("orrery compare"));

@@ -103,7 +103,8 @@ public record Program(List<String> words, Path folder, Map<String, String> envir
 
         private static String take(Path file) throws IOException {
             String text = Files.readString(file, StandardCharsets.UTF_8);
-            Files.delete(file);
+            // On Windows, the file can stay open for a moment after the process has ended.
+            file.toFile().deleteOnExit();
             return text;
         }
     }

@@ -263,6 +263,7 @@ final class ReferencePagesIT {
         List<String> words = Stream.concat(
                         Stream.of(
                                 ProjectFiles.java().toString(),
+                                "-Dstdout.encoding=UTF-8",
                                 "-jar",
                                 ProjectFiles.jar().toString()),
                         Stream.of(arguments))

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Locates a JDK 25, to test that runs are the same as on the JDK of the tests. The variables {@code ORRERY_JDK25} or
@@ -85,6 +86,6 @@ public final class SecondJdk {
     }
 
     private static Path program(Path home) {
-        return home.resolve("bin").resolve("java");
+        return home.resolve("bin").resolve(OS.WINDOWS.isCurrentOs() ? "java.exe" : "java");
     }
 }

@@ -1,5 +1,8 @@
 package dev.orrery.supervisor;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.orrery.sim.system.Linux;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.Parameter;
@@ -21,5 +24,10 @@ abstract class BothConfinements {
     @AfterEach
     void resetConfinement() {
         System.clearProperty("orrery.namespaces");
+    }
+
+    @BeforeEach
+    void requireLinux() {
+        assumeTrue(Linux.isHost(), "native programs need Linux");
     }
 }

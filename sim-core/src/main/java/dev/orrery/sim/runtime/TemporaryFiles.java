@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -27,7 +28,26 @@ public final class TemporaryFiles {
     private @Nullable Path directory;
     private @Nullable FileChannel lock;
 
-    private TemporaryFiles() {}
+    private TemporaryFiles() {
+        // Windows cannot delete the directory while its lock file is open.
+        if (File.separatorChar == '\\') {
+            try {
+                Runtime.getRuntime().addShutdownHook(new Thread(this::unlock));
+            } catch (IllegalStateException exiting) {
+                // Only an empty directory remains.
+            }
+        }
+    }
+
+    private synchronized void unlock() {
+        try {
+            if (lock != null) {
+                lock.close();
+            }
+        } catch (IOException failed) {
+            // The end of the process releases it.
+        }
+    }
 
     /** Creates an empty file, and returns its absolute path. */
     public static Path create(String prefix, String suffix, FileAttribute<?>... attributes) throws IOException {
@@ -40,9 +60,7 @@ public final class TemporaryFiles {
         if (directory != null && Files.isDirectory(directory)) {
             return directory;
         }
-        if (lock != null) {
-            lock.close();
-        }
+        unlock();
         String ownPrefix = PREFIX + ProcessHandle.current().pid() + "-";
         Path created = Files.createTempDirectory(ownPrefix).toAbsolutePath();
         Path unlocked = created.resolve("unlocked");

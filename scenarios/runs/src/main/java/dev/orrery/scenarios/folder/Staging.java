@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,6 +64,10 @@ final class Staging {
     static Staging create(Path directory) throws IOException {
         Path absolute = directory.toAbsolutePath();
         if (!Files.isDirectory(absolute.resolveSibling(""))) {
+            // Windows would report a file among the parents as "no such file".
+            if (Stream.iterate(absolute, Objects::nonNull, Path::getParent).anyMatch(Files::isRegularFile)) {
+                throw new NotDirectoryException(absolute.toString());
+            }
             Files.createDirectories(absolute.resolveSibling(""));
         }
         boolean exists = Files.exists(absolute, LinkOption.NOFOLLOW_LINKS);

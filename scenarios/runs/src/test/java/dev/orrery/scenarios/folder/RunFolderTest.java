@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -22,6 +23,12 @@ final class RunFolderTest {
 
     @TempDir
     private Path base = Path.of("");
+
+    /** Windows cannot delete the directory of an unfinished run while its lock file is open. */
+    @AfterEach
+    void closeUnfinishedRuns() throws IOException {
+        Staging.closeAll();
+    }
 
     @Test
     void folderIsNamedAfterScenarioAndSeed() throws Exception {

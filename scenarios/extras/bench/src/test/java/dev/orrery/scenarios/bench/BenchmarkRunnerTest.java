@@ -16,8 +16,7 @@ final class BenchmarkRunnerTest {
     void moreWorkPerEventGivesAHigherRatio() {
         Measurement measured = QUICK.measure(new BenchmarkCase("work", () -> work(400), () -> work(10)));
         assertEquals("work", measured.name());
-        // Forty times the work; half of that leaves room for other load on the machine.
-        assertTrue(measured.ratio() > 2, measured::toString);
+        assertEquals(40, measured.ratio(), 1e-9);
         assertTrue(measured.value() < measured.baseline(), measured::toString);
     }
 
@@ -44,13 +43,21 @@ final class BenchmarkRunnerTest {
                         .writeValueAsString(new Measurement("ping 5", 2, "events/s", 3, 1.5, new Goal("ratio", 2))));
     }
 
-    private static Work work(int times) {
-        long[] state = {1};
-        return events -> {
-            for (long i = 0; i < events * times; i++) {
-                state[0] = Long.rotateLeft(state[0] * 0x9E3779B97F4A7C15L + i, 7);
+    /** Returns work with its own clock, because Windows measures CPU time in steps of 16 ms. */
+    private static Work work(int nanosPerEvent) {
+        return new Work() {
+            private long nanos;
+
+            @Override
+            public long run(long events) {
+                nanos += events * nanosPerEvent;
+                return events;
             }
-            return events;
+
+            @Override
+            public long cpuNanos() {
+                return nanos;
+            }
         };
     }
 }
