@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -206,7 +207,7 @@ public final class LockTable {
     /** Returns a cycle of transactions that wait for each other, starting with this one; empty if there is none without a victim. */
     private List<TransactionId> cycle(TransactionId from) {
         Map<TransactionId, @Nullable TransactionId> reachedFrom = new LinkedHashMap<>();
-        Map<Object, int[]> visited = new LinkedHashMap<>();
+        Map<Object, Map<LockMode, Integer>> visited = new LinkedHashMap<>();
         Deque<TransactionId> left = new ArrayDeque<>(List.of(from));
         while (!left.isEmpty() && !victims.containsKey(from)) {
             TransactionId next = left.remove();
@@ -258,16 +259,16 @@ public final class LockTable {
     }
 
     /** Returns the blockers that a search has yet to visit, oldest first. {@code visited} has the search's queue index by object and mode. */
-    private List<TransactionId> waitsFor(TransactionId transaction, Map<Object, int[]> visited) {
+    private List<TransactionId> waitsFor(TransactionId transaction, Map<Object, Map<LockMode, Integer>> visited) {
         List<TransactionId> blockers = new ArrayList<>();
         for (Object object : objects.getOrDefault(transaction, Collections.emptySet())) {
             LockQueue queue = Objects.requireNonNull(queues.get(object));
             int place = queue.place(transaction);
             if (place >= 0) {
-                int[] byMode = visited.computeIfAbsent(object, first -> new int[LockMode.values().length]);
-                int mode = queue.waiting.get(place).mode().ordinal();
-                blockers.addAll(queue.blockers(place, byMode[mode], Integer.MAX_VALUE));
-                byMode[mode] = Math.max(byMode[mode], place);
+                Map<LockMode, Integer> byMode = visited.computeIfAbsent(object, first -> new EnumMap<>(LockMode.class));
+                LockMode mode = queue.waiting.get(place).mode();
+                blockers.addAll(queue.blockers(place, byMode.getOrDefault(mode, 0), Integer.MAX_VALUE));
+                byMode.merge(mode, place, Math::max);
             }
         }
         Collections.sort(blockers);
