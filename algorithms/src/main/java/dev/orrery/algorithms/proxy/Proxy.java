@@ -174,6 +174,10 @@ final class Proxy implements Server {
     /** Gives a server's free connections to waiting requests. If it is down, its own queue moves to other servers. */
     private void dequeue(Upstream server) {
         NavigableMap<Long, Exchange> own = queue(server.config.name());
+        if (!own.isEmpty()) {
+            // A reload can call this method again, so it must not happen between choosing and removing a request.
+            reload();
+        }
         boolean isUp = server.isAvailable() && isInPool(server);
         while (!own.isEmpty() && !(isUp && server.isFull())) {
             Upstream next = choose(own.firstEntry().getValue());

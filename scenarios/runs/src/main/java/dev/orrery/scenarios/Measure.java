@@ -209,7 +209,7 @@ public enum Measure {
         /** Formats a measured value as a string. A duration is rounded to nanoseconds. */
         public String text(BigDecimal value) {
             return this == NANOSECONDS
-                    ? Durations.format(value.setScale(0, RoundingMode.HALF_UP).longValue())
+                    ? Durations.format(value.setScale(0, RoundingMode.HALF_UP).longValueExact())
                     : value.stripTrailingZeros().toPlainString() + suffix;
         }
 

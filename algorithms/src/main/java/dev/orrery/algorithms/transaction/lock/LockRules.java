@@ -8,7 +8,7 @@ public class LockRules {
         return requested;
     }
 
-    /** Returns whether the policy against deadlocks also counts those before a request in the queue, and applies again when the lock changes. */
+    /** Returns whether the policy against deadlocks also counts those before a request in the queue, and applies again when a lock becomes stronger. */
     protected boolean appliesPolicyToQueue() {
         return true;
     }

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.library;
 
 import static dev.orrery.scenarios.library.RecoveryRuns.sent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.run.FinishedRun;
@@ -91,6 +92,24 @@ final class ProxyRecoveryTest {
                     .orElseThrow();
 
             assertTrue(longest >= 200_000_000 && longest <= 410_000_000, "seed " + seed + ": " + longest);
+        }
+    }
+
+    /** Removing the other server makes nginx use the server that it had marked as down. */
+    @Test
+    void poolCanChangeWhileRequestsWaitForAServerThatIsDown() {
+        for (int seed = 0; seed < 40; seed++) {
+            FinishedRun run = RecoveryRuns.run(seed, """
+                    system:
+                      name: load-balancer
+                      nodes: 2
+                      options: {policy: hash, placement: redis, rules: nginx, timeout: 200ms, retries: 0, servers: "a max-conns=1, b"}
+                    duration: 3s
+                    workload: {name: requests, rate: 10/s, keys: 100, arrival: poisson, timeout: 2s}
+                    faults: [{pause: n1, at: 200ms, for: 2s}, {remove-node: n2, at: 1500ms}]
+                    """);
+
+            assertNull(run.broken(), "seed " + seed);
         }
     }
 }

@@ -4,6 +4,7 @@ import static dev.orrery.sim.check.transaction.HistoryBuilder.read;
 import static dev.orrery.sim.check.transaction.HistoryBuilder.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.check.CheckResult.Outcome;
@@ -202,6 +203,21 @@ final class BlindWritesTest {
     void historyInTheOrderOfItsResponsesNeedsNoSearch() {
         for (int seed = 1; seed <= 10; seed++) {
             assertEquals(Outcome.PASS, outcome("strict-serializable", burst(seed, 0, -1), 1), "seed " + seed);
+        }
+    }
+
+    @Test
+    void contradictionBehindAForcedOrderNeverPasses() {
+        List<MicroOperation[]> transactions = new ArrayList<>(CONTRADICTION);
+        transactions.add(new MicroOperation[] {write("p", 1), write("q", 1)});
+        transactions.add(new MicroOperation[] {read("q", 1), write("p", 2)});
+        transactions.add(new MicroOperation[] {read("p", 1)});
+        History history = history(transactions.toArray(MicroOperation[][]::new));
+        for (String level : List.of("serializable", "snapshot-isolation")) {
+            assertEquals(Outcome.FAIL, outcome(level, history));
+            for (int steps = 1; steps < 500; steps++) {
+                assertNotEquals(Outcome.PASS, outcome(level, history, steps), level + ", " + steps + " steps");
+            }
         }
     }
 

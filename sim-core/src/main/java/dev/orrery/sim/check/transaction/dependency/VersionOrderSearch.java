@@ -85,6 +85,7 @@ final class VersionOrderSearch {
             if (edges.isEmpty() && hasSchedule(graph, edges)) {
                 return Answer.POSSIBLE;
             }
+            // This must follow the search for a cycle, because a round that closes a cycle leaves its pairs incomplete.
             if (last != null) {
                 return solved(graph, last, edges);
             }
