@@ -44,7 +44,7 @@ public final class RedactedRun {
 
     private String resultField(String field, String text) {
         return switch (field) {
-            case "key", "state", "states", "sentence", "object", "why" -> redaction.inText(text);
+            case "state", "states", "sentence", "object", "why" -> redaction.inText(text);
             case "message" -> redaction.inMessage(text);
             case "words", "notExercised", "notices", "reason", "description" -> redaction.inSentence(text);
             case "config" -> redaction.withoutPasswords(text);
