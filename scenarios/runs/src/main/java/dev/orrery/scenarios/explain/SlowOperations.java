@@ -169,7 +169,9 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
             }
             return sent.stream()
                     .map(event -> new Request(
-                            trace.time(event), trace.peer(event), results.getOrDefault(event, "no response")))
+                            trace.time(event),
+                            trace.peer(event),
+                            results.getOrDefault(event, "no response during the operation")))
                     .toList();
         }
 
