@@ -85,7 +85,8 @@ final class PrivateInputTest {
                 .map(word -> "A=" + word.group())
                 .distinct()
                 .collect(Collectors.joining(", "));
-        Files.writeString(run.resolve("scenario.yaml"), scenario.replace("A=1", words));
+        Path stored = run.resolve("scenario.yaml");
+        Files.writeString(stored, Files.readString(stored).replace("A=1", words));
 
         orrery(0, "report ~/out/checkout/0x1");
 
