@@ -171,7 +171,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                     .map(event -> new Request(
                             trace.time(event),
                             trace.peer(event),
-                            results.getOrDefault(event, "no response during the operation")))
+                            results.getOrDefault(event, "no response while the client waited for it")))
                     .toList();
         }
 
