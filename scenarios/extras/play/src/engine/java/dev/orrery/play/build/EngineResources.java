@@ -15,7 +15,8 @@ public final class EngineResources implements ResourcesPolicy {
 
     private static final Set<String> NAMES = Stream.concat(
                     Stream.of(
-                            VERSION + "version.properties", VERSION + "commit.properties",
+                            VERSION + "version.properties",
+                            VERSION + "commit.properties",
                             LIBRARY + "index.txt",
                             PROFILES + "products.yaml",
                             PROFILES + "places.yaml",
