@@ -50,7 +50,7 @@ function control(viewer) {
     const box = byId("stage").getBoundingClientRect();
     const isInSight = box.top < innerHeight * 0.6 && box.bottom > innerHeight * 0.3;
     const isTyping = event.target instanceof Element && event.target.matches("input:not([type=checkbox]), select, textarea");
-    const isPressing = event.target instanceof HTMLButtonElement && (event.key === " " || event.key === "Enter");
+    const isPressing = event.target instanceof Element && event.target.matches("button, a, input, summary") && (event.key === " " || event.key === "Enter");
     if (event.key === "Escape" && isTyping) canvas.focus();
     if (!isInSight || isTyping || isPressing || byId("help").open || event.ctrlKey || event.metaKey || event.altKey || !keys[event.key]) return;
     event.preventDefault();

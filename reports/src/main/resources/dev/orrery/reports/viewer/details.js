@@ -32,7 +32,7 @@ class Details {
   // Returns whether the panel would show anything new. If not, it is not drawn again, which keeps what the user opened, scrolled or selected.
   hasChanged(event, causes) {
     const send = event.k === "send" ? event : event.m === undefined ? undefined : this.trace.event(event.m);
-    const known = [event.i, causes.length, send?.i, send && this.trace.fates(send).length, Boolean(this.states.after(event.step.i - 1))].join();
+    const known = [event.i, causes.length, send?.i, send && this.trace.searchFates(send)?.length, Boolean(this.states.after(event.step.i - 1))].join();
     const hasChanged = known !== this.known;
     this.known = known;
     return hasChanged;
@@ -54,11 +54,11 @@ class Details {
   message(event) {
     const send = event.k === "send" ? event : event.m === undefined ? null : this.trace.event(event.m);
     if (!send) return event.k.startsWith("op.") || event.k === "fault" ? [this.fields({ ...event.d, key: event.key, value: event.value, process: event.process, until: event.until && moment(event.until) + " s" })] : [];
-    const fates = this.trace.fates(send);
-    const list = fates.map(fate => make("li", {}, fate.k === "recv"
+    const fates = this.trace.searchFates(send);
+    const list = (fates ?? []).map(fate => make("li", {}, fate.k === "recv"
       ? this.link(fate, `arrives at ${fate.n} after ${durationText(fate.t - send.t)}`)
       : make("span", { class: "lost" }, `✕ lost, ${this.words.loss(fate.why)}`)));
-    if (list.length === 0) list.push(make("li", {}, "still in flight when the run ends"));
+    if (list.length === 0) list.push(make("li", {}, fates ? "does not arrive in the recorded events" : "searching for its arrival…"));
     if (event !== send) list.unshift(make("li", {}, this.link(send, `sent by ${send.n} at ${moment(send.t)}${THIN}s`)));
     return [make("ul", { class: "fates" }, ...list), this.fields(send.body)];
   }

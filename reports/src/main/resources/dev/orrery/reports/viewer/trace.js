@@ -124,6 +124,29 @@ class Trace {
     }
     return found;
   }
+
+  /**
+   * Returns the fates of a message, however late they are; undefined while the search runs. Searched blocks are not kept unpacked.
+   * @param {{i: number}} send
+   * @returns {any[] | undefined}
+   */
+  searchFates(send) {
+    const near = this.fates(send);
+    if (near.length > 0) return near;
+    if (this.lateFates?.id !== send.i) this.findFates(this.lateFates = { id: send.i, found: undefined });
+    return this.lateFates.found;
+  }
+
+  /** @param {{id: number, found: any[] | undefined}} search */
+  async findFates(search) {
+    let found;
+    for (const block of this.blocks.slice(this.place(search.id))) {
+      if (found || search !== this.lateFates) break;
+      found = readBlock(JSON.parse(await unpack(block.text)), block).fates.get(search.id);
+    }
+    search.found = found ?? [];
+    this.onload();
+  }
 }
 
 async function unpack(text) {

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,41 @@ final class ViewerTest {
         open(run, "#step=" + arrival.path("s").asLong());
         untilSelected(arrival.path("i").asLong());
         assertTrue(text("#place").contains("step " + arrival.path("s").asLong() + " "), () -> text("#place"));
+    }
+
+    @Test
+    void spaceOperatesAFocusedCheckbox() {
+        String press =
+                "document.querySelector('#viewer input[type=checkbox]').dispatchEvent(new KeyboardEvent('keydown', {key: ' ', bubbles: true, cancelable: true}))";
+        browser.value("document.getElementById('stage').scrollIntoView()");
+
+        assertTrue(browser.value(press).asBoolean(), "the default action was prevented");
+    }
+
+    @Test
+    void messageToAPausedNodeArrivesManyBlocksLater() throws IOException {
+        Path file = Files.writeString(folder.resolve("paused.yaml"), """
+                name: paused
+                system: {name: raft-kv, nodes: 3}
+                duration: 8s
+                workload: {name: register, rate: 300/s}
+                faults: [{pause: follower, at: 1s, for: 6s}]
+                """);
+        CommandLineRun.orrery("run", file.toString(), "--seed", "1", "--trace", "--out", folder.toString());
+        Path paused = folder.resolve("paused/0x1");
+        JsonNode latest = events(paused).stream()
+                .filter(event -> event.path("k").asString("").equals("recv"))
+                .max(Comparator.comparingLong(
+                        event -> event.path("i").asLong() - event.path("m").asLong()))
+                .orElseThrow();
+
+        open(paused, "#e=" + latest.path("m").asLong());
+        until("document.querySelector('.fates button') !== null");
+
+        assertEquals(
+                latest.path("i").asLong(),
+                browser.value("Number(document.querySelector('.fates button').dataset.event)")
+                        .asLong());
     }
 
     @Test
