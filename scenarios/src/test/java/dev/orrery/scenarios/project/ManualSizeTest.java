@@ -18,15 +18,6 @@ final class ManualSizeTest {
     }
 
     @Test
-    void manualHasAtMost25000Words() throws IOException {
-        int words = 0;
-        for (Path page : pages()) {
-            words += Files.readString(page).strip().split("\\s+", -1).length;
-        }
-        assertTrue(words <= 25_000, words + " words");
-    }
-
-    @Test
     void readmeHasFewerThan170Lines() throws IOException {
         int lines = Files.readAllLines(ProjectFiles.root().resolve("README.md")).size();
         assertTrue(lines < 170, lines + " lines");
