@@ -70,11 +70,11 @@ public final class IndexPage {
         RunResult result = entry.result();
         row.element(
                 "a",
-                Verdicts.mark(Verdicts.of(result)),
+                Verdicts.mark(result.outcome().againstExpectation()),
                 "href",
                 link(entry.folder().resolve(RunFolder.REPORT)),
                 "class",
-                "mark " + Verdicts.of(result).word(),
+                "mark " + result.outcome().againstExpectation().word(),
                 "title",
                 result.source().seed().brief());
     }

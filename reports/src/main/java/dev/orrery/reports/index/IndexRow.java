@@ -1,7 +1,6 @@
 package dev.orrery.reports.index;
 
 import dev.orrery.reports.index.RunCollection.Entry;
-import dev.orrery.reports.page.Verdicts;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.wording.RunWording;
@@ -63,7 +62,8 @@ public record IndexRow(String tone, String kind, String title, String headline, 
     static IndexRow ofRuns(String name, List<Entry> runs) {
         // The words for the verdicts happen to sort from worst to best.
         Entry worst = runs.stream()
-                .min(Comparator.comparing(run -> Verdicts.of(run.result()).word()))
+                .min(Comparator.comparing(
+                        run -> run.result().outcome().againstExpectation().word()))
                 .orElseThrow();
         RunResult result = worst.result();
         String words = Breach.in(result).stream()
@@ -78,7 +78,7 @@ public record IndexRow(String tone, String kind, String title, String headline, 
         String headline = "Seed " + result.source().seed().brief() + ": " + (words.isEmpty() ? "no verdict" : words)
                 + expected + ".";
         return new IndexRow(
-                Verdicts.of(result).word(),
+                result.outcome().againstExpectation().word(),
                 Format.count(runs.size(), "run"),
                 name,
                 headline,

@@ -40,7 +40,8 @@ final class SweepPlots {
         this.isWhole = range.matches() && "1/1".equals(summary.get("part"));
         this.first = isWhole ? Long.parseUnsignedLong(range.group(1), 16) : 0;
         this.done = number(summary, "seeds");
-        this.expectsFailure = !String.valueOf(summary.get("expect")).equals("pass");
+        this.expectsFailure = number(summary, "shown") == number(summary, "failed")
+                && !String.valueOf(summary.get("expect")).equals("pass");
     }
 
     /** Returns the name of the scenario, with the values that were set in it. */

@@ -6,7 +6,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.sim.time.Durations;
+import java.util.Objects;
 
 /** Section with the scenario's goals and thresholds. */
 final class GoalsSection {
@@ -28,14 +28,12 @@ final class GoalsSection {
                 .markup("", GoalsSection::markThreshold)
                 .name("Threshold", Threshold::name)
                 .text("Limit", Threshold::limit)
-                .number("Measured", GoalsSection::measured)
+                .number(
+                        "Measured",
+                        each -> Objects.requireNonNullElse(
+                                each.notExercised(), result.details().valueOf(each)))
                 .writeIfAny(page);
         page.close();
-    }
-
-    private static String measured(Threshold threshold) {
-        String reason = threshold.notExercised();
-        return reason == null ? Durations.brief(threshold.value(), threshold.limit()) : reason;
     }
 
     private static void markGoal(Markup page, Goal goal) {

@@ -6,7 +6,6 @@ import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.ZoneOutages;
-import dev.orrery.sim.time.Durations;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +44,7 @@ final class ImpactSection {
                 .limit(MAX_OUTAGES)
                 .forEach(outage -> {
                     Markup page = frame.markup().open("p", "class", "note").text("Unavailable for ");
-                    String length = Durations.brief(outage.length());
+                    String length = result.impact().outage(outage.length()).text();
                     if (hasViewer) {
                         page.element("a", length, "href", "#t=" + outage.from());
                     } else {

@@ -36,11 +36,4 @@ public final class Verdicts {
         }
         return "Passed " + RunWording.passedChecks(result.countedChecks()) + RunWording.longestOutage(result) + ".";
     }
-
-    /** Returns a run's verdict, for which an expected failure is a pass. */
-    public static Verdict of(RunResult result) {
-        return result.outcome().expected()
-                ? Verdict.PASS
-                : result.outcome().verdict() == Verdict.INCONCLUSIVE ? Verdict.INCONCLUSIVE : Verdict.FAIL;
-    }
 }

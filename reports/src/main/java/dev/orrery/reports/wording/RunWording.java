@@ -2,8 +2,6 @@ package dev.orrery.reports.wording;
 
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.Measure;
-import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -43,9 +41,18 @@ public final class RunWording {
         if (result.lock() instanceof JobRuns job && job.missed() > 0) {
             return ", " + Format.count(job.missed(), "missed period");
         }
-        String outage = ZoneOutages.andOverall(result).stream()
+        List<Outage> all = ZoneOutages.andOverall(result);
+        boolean endsInOutage =
+                all.stream().anyMatch(each -> each.to() == result.extent().virtualNanos());
+        String outage = all.stream()
                 .max(Comparator.comparingLong(Outage::length))
-                .map(longest -> ", unavailable for up to " + Durations.brief(longest.length())
+                .map(longest -> ", unavailable for "
+                        + (endsInOutage
+                                        || result.impact()
+                                                .outage(longest.length())
+                                                .atLeast()
+                                ? "at least "
+                                : "up to ") + Durations.brief(longest.length())
                         + (longest.isTotal() ? "" : " (" + longest.scope() + ")"))
                 .orElse("");
         return outage + result.requests().backlogCaveat();
@@ -65,13 +72,7 @@ public final class RunWording {
 
     /** Returns a threshold's value and its limit. */
     public static String measured(RunResult result, RunResult.Threshold threshold) {
-        boolean isLowerBound = threshold.verdict() == Verdict.FAIL
-                && Metric.measureOf(threshold.name()).filter(Measure::isLatency).isPresent()
-                && result.impact()
-                        .latency(Metric.operationIn(threshold.name()), Durations.parse(threshold.value()))
-                        .atLeast();
-        return (isLowerBound ? "at least " : "") + Durations.brief(threshold.value(), threshold.limit()) + ", limit "
-                + threshold.limit();
+        return result.details().valueOf(threshold) + ", limit " + threshold.limit();
     }
 
     /** Returns the reason why the thresholds have no values. */
@@ -153,7 +154,10 @@ public final class RunWording {
                             ? "-"
                             : impact.latency(latency.f(), latency.p99()).text()));
             outcomes.forEach(outcome -> row.add(Format.count(counts.getOrDefault(outcome, 0L))));
-            row.add(zone.longestOutage() == 0 ? "-" : Durations.brief(zone.longestOutage()));
+            row.add(
+                    zone.longestOutage() == 0
+                            ? "-"
+                            : impact.outage(zone.longestOutage()).text());
             rows.add(row);
         }
         List<String> heading =

@@ -5,19 +5,23 @@ import dev.orrery.scenarios.coverage.ReachableCode;
 import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
+import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.seeds.SeedCounts;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
-import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Statistics of all runs of a passed test. They show whether the faults could have harmed anything. */
 final class PassedSeeds {
@@ -31,6 +35,15 @@ final class PassedSeeds {
     private long operations;
     private long faults;
     private long runs;
+
+    /** The seeds whose test ended at a run that showed nothing. */
+    private long cutShort;
+
+    private long inconclusive;
+    private boolean isHunt;
+    private String expect = RunOutcome.PASS;
+    private final Map<String, Long> goals = new TreeMap<>();
+    private final Map<String, Long> successes = new TreeMap<>();
     private final FaultWarnings warnings = new FaultWarnings();
     private final Set<String> answersBefore = new HashSet<>();
     private final Set<String> answersAfter = new HashSet<>();
@@ -50,42 +63,78 @@ final class PassedSeeds {
     private final Set<String> notVaried = new TreeSet<>();
     private final Set<String> skipped = new TreeSet<>();
 
-    /** Adds the runs of a seed that passed. */
-    synchronized void add(Trial trial) {
+    /** Adds the runs of a seed that did not fail, with the error if the last run showed nothing. */
+    synchronized void add(Trial trial, @Nullable AssertionError idleError) {
+        if (idleError != null) {
+            cutShort++;
+            inconclusive += Objects.requireNonNull(trial.last())
+                                    .run()
+                                    .result()
+                                    .outcome()
+                                    .verdict()
+                            == Verdict.INCONCLUSIVE
+                    ? 1
+                    : 0;
+            idle.put(trial.seed().brief(), String.valueOf(idleError.getMessage()));
+        }
         if (seeds++ == 0) {
             notReached.addAll(ReachableCode.in(trial.classes()).situations());
         }
         for (Played played : trial.played()) {
+
             add(played.run());
+            successes.keySet().removeAll(trial.mayNeverSucceed);
+            expect = played.subject().scenario().expectedFailure().orElse(expect);
             if (played.subject().scenario().hunt()) {
+                isHunt = true;
                 HuntScope scope = HuntScope.of(played.subject().scenario());
                 notVaried.addAll(scope.set());
                 notVaried.addAll(scope.fixed());
                 skipped.addAll(scope.skipped());
                 if (played.run().isUntested()) {
-                    addIdle(played.run().result().source().seed(), "no fault had an effect");
+                    idle.putIfAbsent(trial.seed().brief(), "no fault had an effect");
                 }
             }
         }
     }
 
-    synchronized void addIdle(Seed seed, String reason) {
-        idle.putIfAbsent(seed.brief(), reason);
+    /** Throws an {@link AssertionError} unless a sweep with these runs would pass. Fewer seeds than the test asks for count as a shard. */
+    synchronized void requirePass(boolean hasAllSeeds) {
+        long shown = expect.equals(RunOutcome.PASS) ? 0 : seeds - cutShort;
+        SeedCounts.Judgement judgement = new SeedCounts(
+                        expect,
+                        isHunt,
+                        seeds,
+                        /* failed= */ 0,
+                        shown,
+                        inconclusive,
+                        /* brokenChecks= */ 0,
+                        seeds - idle.size(),
+                        neverSeen(goals),
+                        neverSeen(successes))
+                .judge(hasAllSeeds ? Verdict.FAIL : Verdict.PASS);
+        if (judgement.verdict() != Verdict.PASS) {
+            throw new AssertionError(String.join("; ", judgement.reasons())
+                    + idle.entrySet().stream()
+                            .findFirst()
+                            .map(first -> "\nfor example, seed " + first.getKey() + ": " + first.getValue())
+                            .orElse(""));
+        }
     }
 
-    /** Throws an {@link AssertionError} if too few variations of a hunt tested anything. */
-    synchronized void requireEnoughVariations() {
-        if (!HuntScope.isEnough(seeds - idle.size(), seeds)) {
-            Map.Entry<String, String> first = idle.entrySet().iterator().next();
-            throw new AssertionError(idle.size() + " of " + Counted.of(seeds, "variation")
-                    + " tested nothing, such as seed " + first.getKey() + ": " + first.getValue());
-        }
+    private static List<String> neverSeen(Map<String, Long> counts) {
+        return counts.entrySet().stream()
+                .filter(each -> each.getValue() == 0)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private void add(FinishedRun run) {
         operations += run.history().size();
         faults += run.effectiveFaults().size();
         runs++;
+
+        run.result().goals().forEach(goal -> goals.merge(goal.name(), goal.seen(), Long::sum));
         warnings.add(run.result().plan().caveats());
         reached.addAll(run.reached());
         virtualNanos += run.result().extent().virtualNanos();
@@ -100,6 +149,7 @@ final class PassedSeeds {
                 ? Long.MAX_VALUE
                 : run.effectiveFaults().get(0).at();
         for (Operation each : run.history().operations()) {
+            successes.merge(each.f(), each.outcome() == Outcome.OK ? 1L : 0, Long::sum);
             Set<String> answers = each.invokedAt() < firstFault ? answersBefore : answersAfter;
             if (each.outcome() == Outcome.OK && answers.size() < 2) {
                 answers.add(each.f() + " returned " + (each.output() == null ? "nothing" : each.output()));
@@ -109,10 +159,7 @@ final class PassedSeeds {
 
     /** Returns the conditions that programs expected to hold sometimes, and that were false whenever they were evaluated. */
     synchronized List<String> neverTrue() {
-        Map<String, Long> counts = expectations.getOrDefault(SOMETIMES, Map.of());
-        return counts.keySet().stream()
-                .filter(each -> Long.valueOf(0).equals(counts.get(each)))
-                .toList();
+        return neverSeen(expectations.getOrDefault(SOMETIMES, Map.of()));
     }
 
     /** Returns a line with the numbers, one for each situation that was not reached, and a warning if the faults found nothing that they could have changed. */
@@ -125,7 +172,9 @@ final class PassedSeeds {
                 + " and " + Counted.of(faults, "fault"));
         expectations.forEach((kind, counts) -> counts.forEach((what, count) ->
                 lines.add("  " + kind + " \"" + what + "\": " + EXPECTATIONS.get(kind) + " " + Counted.times(count))));
-        if (!idle.isEmpty()) {
+        if (!expect.equals(RunOutcome.PASS)) {
+            lines.add("  " + expect + " failed as expected in " + Counted.of(seeds - cutShort, "seed"));
+        } else if (!idle.isEmpty()) {
             lines.add("  " + Counted.of(idle.size(), "variation") + " tested nothing");
         }
         if (!notVaried.isEmpty()) {

@@ -29,11 +29,9 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         PassedSeeds passed = new PassedSeeds();
         Optional<Failure> failure = SeedSearch.firstFailure(seeds, !method.sharesInstances(), (index, seed, thread) -> {
             Trial trial = method.trial(seed, Settings.options(thread));
+            AssertionError idle;
             try {
-                AssertionError idle = method.callAmongSeeds(trial);
-                if (idle != null) {
-                    passed.addIdle(seed, String.valueOf(idle.getMessage()));
-                }
+                idle = method.callAmongSeeds(trial);
             } finally {
                 if (index == 0) {
                     requireNoForbiddenCalls(trial, method, List.of(settings.allowedCalls()));
@@ -46,14 +44,15 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
             if (index == 0 && !Settings.isSingleSeed()) {
                 Determinism.check(method, seed, thread);
             }
-            passed.add(trial);
+            passed.add(trial, idle);
         });
         if (failure.isPresent()) {
             throw failed(failure.get(), method);
         }
-        passed.requireEnoughVariations();
         // Fewer seeds than the test asks for may well miss a rare state.
-        if (!passed.neverTrue().isEmpty() && seeds.size() >= settings.seeds()) {
+        boolean hasAllSeeds = seeds.size() >= settings.seeds();
+        passed.requirePass(hasAllSeeds);
+        if (!passed.neverTrue().isEmpty() && hasAllSeeds) {
             throw new AssertionError(
                     "sometimes \"" + String.join("\" and \"", passed.neverTrue()) + "\" was never true in "
                             + Counted.of(seeds.size(), "seed") + ": add seeds or faults that lead to this state");

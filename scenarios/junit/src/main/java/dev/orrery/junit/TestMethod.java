@@ -130,14 +130,14 @@ final class TestMethod {
         return !shared.isEmpty();
     }
 
-    /** Calls the method for one of many seeds. Returns why the run tested nothing if it is such a variation of a hunt, and otherwise null. */
+    /** Calls the method for one of many seeds. Returns why the run showed nothing if other seeds can make up for it, and otherwise null. */
     @Nullable
     AssertionError callAmongSeeds(Trial trial) throws Throwable {
         try {
             call(trial);
             return null;
         } catch (AssertionError failed) {
-            if (trial.isIdleVariation()) {
+            if (failed.equals(trial.idleError)) {
                 return failed;
             }
             throw failed;

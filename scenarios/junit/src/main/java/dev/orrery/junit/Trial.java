@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunOptions;
@@ -98,7 +99,7 @@ public final class Trial {
             Subject subject, FinishedRun run, @Nullable ScriptedTrial script) {}
 
     private final String name;
-    private final Set<String> mayNeverSucceed = new TreeSet<>();
+    final Set<String> mayNeverSucceed = new TreeSet<>();
     private final Seed seed;
     private final RunOptions options;
     private final TrialScenario scenario;
@@ -106,7 +107,10 @@ public final class Trial {
     private final List<UnaryOperator<Scenario>> edits = new ArrayList<>();
     private final List<Played> played = new ArrayList<>();
     private Catalog catalog = Catalog.onClassPath();
-    private boolean isIdleVariation;
+
+    /** The error of a run that showed nothing, which the other seeds of a hunt or of an expected failure can make up for. */
+    @Nullable
+    AssertionError idleError;
 
     Trial(String name, String system, Seed seed, RunOptions options) {
         this.name = name;
@@ -394,25 +398,25 @@ public final class Trial {
         Subject subject = subject();
         FinishedRun run = Runs.run(subject, seed, options);
         played.add(new Played(subject, run, null));
-        isIdleVariation = subject.scenario().hunt()
-                && subject.scenario().expectedFailure().isEmpty()
-                && run.result().outcome().verdict() != Verdict.FAIL
-                && run.brokenChecks().isEmpty();
-        if (!run.result().outcome().expected() && !run.result().outcome().interrupted()) {
-            throw FailureText.error(run);
+        RunOutcome outcome = run.result().outcome();
+        try {
+            if (!outcome.expected() && !outcome.interrupted()) {
+                throw FailureText.error(run);
+            }
+            if (system.isGiven() && outcome.verdict() == Verdict.PASS) {
+                SuccessfulOperations.require(run.history(), mayNeverSucceed);
+            }
+        } catch (AssertionError failed) {
+            boolean needsOnlySomeSeeds = subject.scenario().hunt()
+                    || subject.scenario().expectedFailure().isPresent();
+            idleError = needsOnlySomeSeeds
+                            && outcome.verdict() != Verdict.FAIL
+                            && run.brokenChecks().isEmpty()
+                    ? failed
+                    : null;
+            throw failed;
         }
-        if (system.isGiven()
-                && run.result().outcome().verdict() == Verdict.PASS
-                && !run.result().outcome().interrupted()) {
-            SuccessfulOperations.require(run.history(), mayNeverSucceed);
-        }
-        isIdleVariation = false;
         return run;
-    }
-
-    /** Returns whether the last run was a variation that threw only because its faults blocked the requests. */
-    boolean isIdleVariation() {
-        return isIdleVariation;
     }
 
     /** Runs a test that drives the simulation step by step, instead of this trial's scenario. */

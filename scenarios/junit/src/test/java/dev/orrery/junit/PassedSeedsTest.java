@@ -28,7 +28,7 @@ final class PassedSeedsTest {
                 .faults("[{partition: {shape: groups, groups: [[n1], [c1]]}, at: 1s, for: 10ms}]");
         trial.run(Duration.ofSeconds(3));
         PassedSeeds passed = new PassedSeeds();
-        passed.add(trial);
+        passed.add(trial, null);
         return passed.describe("StoreTest.reads");
     }
 

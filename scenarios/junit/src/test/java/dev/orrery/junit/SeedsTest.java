@@ -76,6 +76,6 @@ final class SeedsTest {
     void aHuntFailsIfNoVariationTestsAnything() {
         assertTrue(Launched.run(StoreTrials.class, "huntWithoutAnyResponse")
                 .failure()
-                .startsWith("3 of 3 "));
+                .startsWith("only 0 of 3 "));
     }
 }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.assess;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.assess.Mitigation.Effect;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.time.Durations;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The cells and sentences that an assessment's terminal output and its HTML report have in common. */
 public record AssessmentText(Assessment assessment) {
@@ -30,7 +32,7 @@ public record AssessmentText(Assessment assessment) {
                 evidence(finding).words(),
                 outageWithWorst(finding),
                 lost(finding),
-                duration(finding.mean(Sample::latency)),
+                p99(finding),
                 percent(finding.errorsBeyond(assessment.baseline())));
     }
 
@@ -38,19 +40,24 @@ public record AssessmentText(Assessment assessment) {
         return finding.isInconclusive() ? Evidence.CANNOT_SAY : finding.mode().evidence();
     }
 
-    private static String outage(double nanos, boolean isStuck) {
-        return isStuck ? UNTIL_THE_END : nanos < NO_OUTAGE ? "none" : duration(nanos);
+    private static String outage(Finding finding, double nanos, boolean isStuck) {
+        return isStuck ? UNTIL_THE_END : nanos < NO_OUTAGE ? "none" : (isOpen(finding) ? ">=" : "") + duration(nanos);
+    }
+
+    private static boolean isOpen(Finding finding) {
+        return finding.samples().stream().anyMatch(Sample::isOutageOpen);
     }
 
     private static String meanOutage(Finding finding) {
         return outage(
+                finding,
                 finding.mean(Sample::outage),
                 finding.stuck() == finding.samples().size());
     }
 
     private static String outageWithWorst(Finding finding) {
         String mean = meanOutage(finding);
-        String worst = outage(finding.worst(Sample::outage), finding.stuck() > 0);
+        String worst = outage(finding, finding.worst(Sample::outage), finding.stuck() > 0);
         return mean.equals(worst) ? mean : mean + " (" + worst + ")";
     }
 
@@ -62,6 +69,14 @@ public record AssessmentText(Assessment assessment) {
             return "some";
         }
         return isPartial || Double.isNaN(mean) ? "unknown" : Format.count(Math.max(mean > 0 ? 1 : 0, Math.round(mean)));
+    }
+
+    private static String p99(Finding finding) {
+        return Measured.mean(finding.samples().stream()
+                        .flatMap(sample -> Stream.ofNullable(sample.p99()))
+                        .toList())
+                .map(Measured::text)
+                .orElse("-");
     }
 
     private static String duration(double nanos) {
@@ -91,8 +106,7 @@ public record AssessmentText(Assessment assessment) {
             case WRITES_LOST -> "writes lost " + lost(without) + TO + lost(with);
             case OUTAGE -> outageChange(without, with, effect.isGain());
             case FAILOVERS -> "a failover in " + without.failovers() + TO + with.failovers() + ofRuns;
-            case LATENCY ->
-                "p99 " + duration(without.mean(Sample::latency)) + TO + duration(with.mean(Sample::latency));
+            case LATENCY -> "p99 " + p99(without) + TO + p99(with);
             case ERRORS -> "errors " + percent(without.mean(Sample::errors)) + TO + percent(with.mean(Sample::errors));
         };
     }
@@ -159,8 +173,8 @@ public record AssessmentText(Assessment assessment) {
                 .filter(finding -> finding.worst(Sample::outage) >= NO_OUTAGE)
                 .filter(finding -> finding.stuck() == 0)
                 .max(Comparator.comparingDouble(finding -> finding.worst(Sample::outage)))
-                .ifPresent(finding ->
-                        parts.add("outages of up to " + duration(finding.worst(Sample::outage)) + " " + when(finding)));
+                .ifPresent(finding -> parts.add((isOpen(finding) ? "outages of at least " : "outages of up to ")
+                        + duration(finding.worst(Sample::outage)) + " " + when(finding)));
         List<Finding> stuck =
                 known.stream().filter(finding -> finding.stuck() > 0).toList();
         if (!stuck.isEmpty()) {

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.assess;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.result.Breach;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -23,14 +24,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The results of one run of an assessment. A metric is NaN if the run could not measure it.
  *
  * @param outage the longest time in which no request succeeded, or no write, in nanoseconds
+ * @param isOutageOpen whether the outage is only a lower bound
  * @param isStuck whether an outage lasted until a long fault ended
  * @param lost the number of acknowledged writes that were lost
- * @param latency the 99th percentile latency in nanoseconds
+ * @param p99 the 99th percentile latency; null if the run could not measure it
  * @param errors the percentage of requests due after the warm-up that did not succeed in time
  * @param lacksWrites whether the run checks for lost writes, but no write was acknowledged
  * @param failedOver whether another server became the leader
@@ -40,9 +43,10 @@ public record Sample(
         Seed seed,
         Verdict verdict,
         double outage,
+        boolean isOutageOpen,
         boolean isStuck,
         double lost,
-        double latency,
+        @Nullable Measured p99,
         double errors,
         boolean lacksWrites,
         boolean failedOver,
@@ -78,17 +82,25 @@ public record Sample(
                 && writes.ledger().sent().stream().noneMatch(Request::succeeded);
         return Optional.of(new Sample(
                 seed,
-                result.outcome().verdict(),
+                result.outcome().amongSeeds(),
                 outage,
+                Stream.of(requests, writes)
+                        .anyMatch(some -> some.isLongestOutageOpen(
+                                subject.scenario().workload().timeout())),
                 outage >= LAST_MOMENTS && isUnavailableAt(mode.faultEnd(), requests, writes),
                 lacksWrites
                         ? Double.NaN
                         : run.writesLost().map(Long::doubleValue).orElse(isDurable(result) ? 0 : Double.NaN),
-                value(metrics, Metric.of(Measure.PERCENTILE)),
+                metrics.measured(Metric.of(Measure.PERCENTILE)).orElse(null),
                 100 - value(metrics, Metric.of(Measure.ANSWERED)),
                 lacksWrites,
                 value(metrics, Metric.ofEvent("leader-changed")) > 0,
                 violations(result)));
+    }
+
+    /** Returns the p99 in nanoseconds. */
+    public double latency() {
+        return p99 == null ? Double.NaN : p99.value().doubleValue();
     }
 
     private static double value(RunMetrics metrics, Metric metric) {

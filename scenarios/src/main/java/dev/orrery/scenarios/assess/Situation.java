@@ -5,6 +5,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
@@ -236,9 +237,10 @@ public record Situation(String name, String faults, int load, long peak, List<St
     /** Returns a cluster with some values, as for {@code --set}; empty if a value is invalid. */
     public static Optional<Subject> changed(Subject cluster, List<String> values) {
         Overrides overrides = new Overrides(values);
-        return Optional.ofNullable(
-                        ScenarioReader.read(cluster.scenario().name(), cluster.text(), overrides, Catalog.onClassPath())
-                                .scenario())
+        return Optional.of(ScenarioReader.read(
+                        cluster.scenario().name(), cluster.text(), overrides, Catalog.onClassPath()))
+                .filter(reading -> !reading.has(ProblemCode.CUTS_OFF_NO_NODE))
+                .map(ScenarioReader.Reading::scenario)
                 .map(scenario -> Subject.of(scenario, cluster.text(), overrides));
     }
 }

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.campaign.Search.Turn;
 import dev.orrery.scenarios.coverage.Coverage;
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
@@ -21,7 +22,6 @@ import dev.orrery.scenarios.sweep.Part;
 import dev.orrery.scenarios.sweep.Summary;
 import dev.orrery.scenarios.sweep.Sweep;
 import dev.orrery.scenarios.sweep.SweepPlan;
-import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
@@ -223,8 +223,8 @@ public final class Campaign {
     }
 
     private Part sweep(String name, Subject subject, SeedRange seeds) {
-        SweepPlan plan = new SweepPlan(
-                name, List.of(), subject.sha256(), Version.current().stamp(), RunOutcome.PASS, List.of(), seeds, 1, 1);
+        SweepPlan plan =
+                new SweepPlan(name, List.of(), Fingerprint.of(subject), RunOutcome.PASS, List.of(), seeds, 1, 1);
         long before = runs;
         try {
             return Sweep.run(subject, plan, new Sweep.Limits(jobs, true, Long.MAX_VALUE), new Sweep.Listener() {

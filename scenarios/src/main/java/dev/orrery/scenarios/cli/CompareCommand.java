@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
@@ -49,8 +48,8 @@ import picocli.CommandLine.Parameters;
             "Compares variants of a scenario under the same seeds, or two logs.",
             "",
             "Each variant is compared with the baseline: the unchanged scenario, or the first of several systems or"
-                    + " scenarios. Latency, throughput, outages, failures and events are compared seed by seed, and"
-                    + " each difference has a 95%% confidence interval.",
+                    + " scenarios. The first rank with a difference that matters decides: checks, thresholds, service, latency and"
+                    + " outages, and internal metrics. The result names the best variant, and -v adds every metric.",
             "For two request logs, compares their latency and errors, in total and by endpoint."
         },
         exitCodeList = {
@@ -73,9 +72,6 @@ import picocli.CommandLine.Parameters;
             "  orrery compare old.yaml new.yaml --json | jq \".variants[0].result\""
         })
 final class CompareCommand extends Subcommand {
-
-    /** The number of seeds below which the usual number of measures leaves no difference certain. */
-    private static final int MIN_SEEDS = 12;
 
     @Parameters(
             paramLabel = "SCENARIO",
@@ -159,10 +155,7 @@ final class CompareCommand extends Subcommand {
                     .distinct()
                     .forEach(note -> output.printField("input", note));
         }
-        if (seeds.count() < MIN_SEEDS) {
-            // The exact minimum depends on the metrics that the runs have, so only the result states it.
-            output.report(Format.count(seeds.count(), "seed") + " may be too few to find a difference");
-        }
+
         Path baseline = out.resolve(variants.values().iterator().next().folder());
         ComparisonFolder folder = ComparisonFolder.in(baseline, compared, seeds);
         try (Interruption interruption = Interruption.watch()) {
@@ -248,12 +241,12 @@ final class CompareCommand extends Subcommand {
     private void print(
             Comparison comparison, Function<Comparison.Failure, Reproduction> reproduction, CommandOutput output) {
         ComparisonSummary summary = new ComparisonSummary(comparison, output.symbols());
-        if (!output.quiet()) {
-            output.print(summary.tables(output.verbose()));
+        if (output.verbose()) {
+            output.print(summary.metrics());
         }
         output.print(summary.results());
         for (Comparison.Failure failure : comparison.failures()) {
-            output.printField("failed", ComparisonSummary.failure(failure));
+
             output.printField("reproduce", reproduction.apply(failure).typed());
         }
     }

@@ -46,10 +46,7 @@ final class ExitCode {
 
     /** Returns the exit code of a run. */
     static int of(RunOutcome outcome) {
-        Verdict verdict = outcome.expected()
-                ? Verdict.PASS
-                : outcome.verdict() == Verdict.INCONCLUSIVE ? Verdict.INCONCLUSIVE : Verdict.FAIL;
-        return of(verdict, outcome.interrupted());
+        return of(outcome.againstExpectation(), outcome.interrupted());
     }
 
     /** Returns the exit code of a sweep. */

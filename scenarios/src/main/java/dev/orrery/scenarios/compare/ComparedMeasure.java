@@ -2,6 +2,8 @@ package dev.orrery.scenarios.compare;
 
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Measure.Unit;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.time.Durations;
 import java.util.Comparator;
 import java.util.Locale;
@@ -13,6 +15,11 @@ import java.util.Locale;
  * @param name the name, such as {@code op-latency.p99}
  */
 public record ComparedMeasure(Kind kind, Measure measure, String name) implements Comparable<ComparedMeasure> {
+    static final ComparedMeasure ANSWERED = of(Measure.ANSWERED);
+
+    /** The hit rate of a load balancer's caches, a percentage of which more is better. */
+    static final ComparedMeasure HIT_RATE = new ComparedMeasure(Kind.WHOLE_RUN, Measure.ANSWERED, "hit rate");
+
     /** The least factor that is written as such; smaller differences are easier to read in percent. */
     private static final int MIN_FACTOR = 10;
 
@@ -27,9 +34,9 @@ public record ComparedMeasure(Kind kind, Measure measure, String name) implement
         CHECK,
         /** Runs that missed a certain threshold. */
         THRESHOLD,
-        /** A metric of the whole run. */
+        /** A metric of the whole run. For a lock, the latency is the wait for it. */
         WHOLE_RUN,
-        /** A latency of the operations of one name. */
+        /** Any other latency. */
         OPERATION_LATENCY,
         /** A metric of the clients in one zone. */
         ZONE,
@@ -40,9 +47,9 @@ public record ComparedMeasure(Kind kind, Measure measure, String name) implement
             return compareTo(WHOLE_RUN) < 0;
         }
 
-        /** Returns whether tables show the measure even if there is no difference. */
-        public boolean isMain() {
-            return compareTo(WHOLE_RUN) <= 0;
+        /** Returns whether this is more than a detail of another metric. */
+        boolean isMain() {
+            return this != OPERATION_LATENCY && this != ZONE;
         }
     }
 
@@ -59,8 +66,39 @@ public record ComparedMeasure(Kind kind, Measure measure, String name) implement
         return measure.isShare() && measure != Measure.ANSWERED ? 0 : measure.judge(difference);
     }
 
-    /** Returns a value as a text, such as {@code 5.8ms}. */
-    public String format(double value) {
+    /** Returns whether the table of variants shows this metric. */
+    boolean isColumn() {
+        return Rank.of(this) == Rank.SERVICE
+                || (kind == Kind.WHOLE_RUN && (measure == Measure.UNAVAILABLE || name.matches(".*\\.p(50|99)")));
+    }
+
+    /** Returns a short name, such as {@code p99} or {@code acquire p99}. */
+    String label() {
+        return measure == Measure.UNAVAILABLE
+                ? "outage"
+                : name.replace("-latency.p", " p").replaceFirst("^op ", "");
+    }
+
+    /** Returns whether a value is an outage or a replica's lag that is just latency. */
+    boolean isJustLatency(double value) {
+        return (measure == Measure.UNAVAILABLE || measure == Measure.REPLICA_LAG) && value < Outages.MIN_NANOS;
+    }
+
+    /** Formats a value for the table of variants. */
+    String cell(Measured value) {
+        return isJustLatency(value.value().doubleValue()) && !value.atLeast() ? "none" : format(value);
+    }
+
+    /** Formats a value, such as {@code 5.8ms} or {@code >=1s}. Rounding never turns a percentage into 0% or 100%. */
+    String format(Measured value) {
+
+        return value.marked(
+                measure.unit() == Unit.PERCENT
+                        ? Unit.PERCENT.rounded(value.value())
+                        : format(value.value().doubleValue()));
+    }
+
+    private String format(double value) {
         if (measure.unit() == Unit.RATIO) {
             return String.format(Locale.ROOT, "%.2f", value) + Unit.RATIO.suffix();
         }

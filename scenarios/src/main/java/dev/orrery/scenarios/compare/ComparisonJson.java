@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.compare;
 
-import dev.orrery.scenarios.compare.Comparison.Difference;
-import dev.orrery.scenarios.compare.Comparison.Result;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
 import java.math.BigDecimal;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Writes a comparison as a JSON document. Durations are in nanoseconds, shares in percent. */
 public final class ComparisonJson {
@@ -39,11 +38,10 @@ public final class ComparisonJson {
         json.put("verdict", comparison.verdict().word());
         json.put("warnings", comparison.warnings());
         json.put("baseline", comparison.baseline().name());
+        json.put("best", comparison.best().leaders().stream().map(Variant::name).toList());
         json.put(
                 "variants",
-                comparison.results().stream()
-                        .map(result -> variant(comparison, result))
-                        .toList());
+                comparison.results().stream().map(ComparisonJson::variant).toList());
         json.put(
                 "failures",
                 comparison.failures().stream()
@@ -53,18 +51,17 @@ public final class ComparisonJson {
         return JsonText.of(json);
     }
 
-    private static Map<String, Object> variant(Comparison comparison, Result result) {
+    private static Map<String, Object> variant(VariantResult result) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("name", result.variant().name());
         json.put("result", result.words());
-        json.put("better", names(result.better()));
-        json.put("worse", names(result.worse()));
-        json.put("other", names(result.other()));
+        json.put("reason", result.reason());
+        json.put("better", names(result.certain(1)));
+        json.put("worse", names(result.certain(-1)));
+        json.put("other", names(result.certain(0)));
         json.put(
                 "measures",
-                comparison.of(result.variant()).stream()
-                        .map(ComparisonJson::measure)
-                        .toList());
+                result.differences().stream().map(ComparisonJson::measure).toList());
         return json;
     }
 
@@ -75,8 +72,8 @@ public final class ComparisonJson {
         return ReleasedNames.CHECKS.released(first) + name.substring(first.length());
     }
 
-    private static List<String> names(List<Difference> differences) {
-        return differences.stream().map(ComparisonJson::name).toList();
+    private static List<String> names(Stream<Difference> differences) {
+        return differences.map(ComparisonJson::name).toList();
     }
 
     private static Map<String, Object> measure(Difference difference) {
@@ -90,6 +87,8 @@ public final class ComparisonJson {
         json.put("seeds", figures.seeds());
         json.put("baseline", number(figures.baseline()));
         json.put("variant", number(figures.variant()));
+        json.put("baselineAtLeast", difference.baseline().atLeast());
+        json.put("variantAtLeast", difference.variant().atLeast());
         json.put("difference", number(figures.difference()));
         json.put("low95", number(figures.interval().low()));
         json.put("high95", number(figures.interval().high()));

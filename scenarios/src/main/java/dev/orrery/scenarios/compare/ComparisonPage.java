@@ -3,19 +3,16 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.reports.page.HtmlTable;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
-import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.compare.Comparison.Difference;
-import dev.orrery.scenarios.compare.Comparison.Result;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** The page of a comparison: the result for each variant, the curves, and all measures. */
 public final class ComparisonPage {
-    private static final int MAX_IN_HEADLINE = 4;
 
     private final Comparison comparison;
     private final PageFrame page;
@@ -44,42 +41,24 @@ public final class ComparisonPage {
         written.page.section("charts", "Charts");
         written.page.charts(comparison.plots());
         written.addValues();
-        comparison.variants().stream().skip(1).forEach(written::addMeasures);
+        comparison.results().forEach(written::addMetrics);
         written.addMethod();
         return written.page.html();
     }
 
     private void addResults() {
         page.verdict(comparison.verdict(), "checks: " + comparison.verdict().word());
-        List<Result> results = comparison.results();
-        page.headline(results.stream()
-                .limit(MAX_IN_HEADLINE)
-                .map(result -> result.variant().name() + ": " + result.words())
-                .collect(Collectors.joining("; ", "", results.size() > MAX_IN_HEADLINE ? "; …" : ".")));
-
-        page.tile(
-                "seeds",
-                Format.count(comparison.done()),
-                "for each of " + comparison.variants().size() + " variants");
-        if (results.size() == 1) {
-            Stream.concat(
-                            results.get(0).worse().stream().limit(2),
-                            results.get(0).better().stream().limit(2))
-                    .forEach(row -> page.tile(
-                            row.measure().name(),
-                            row.size(),
-                            row.words() + ": " + row.baselineValue() + " → " + row.variantValue()));
-        }
-        page.lead("result", "Compared with " + comparison.baseline().name());
-        new HtmlTable<>(comparison.results())
-                .markup(
-                        "Variant",
-                        (cell, result) -> cell.element("code", result.variant().name(), "class", "long"))
-                .text("Result", Result::words)
-                .text("Better", result -> Result.list(result.better()))
-                .text("Worse", result -> Result.list(result.worse()))
-                .text("Other differences", result -> Result.list(result.other()))
-                .write(page.markup());
+        page.headline(comparison.best().heading() + ": " + comparison.best().sentence() + ".");
+        Table table = comparison.table();
+        List<String> results = comparison.resultColumn(UnaryOperator.identity());
+        HtmlTable<Integer> html = new HtmlTable<>(
+                        IntStream.range(0, results.size()).boxed().toList())
+                .text(table.columns().get(0), row -> table.rows().get(row).get(0));
+        IntStream.range(1, table.columns().size())
+                .forEach(column -> html.number(
+                        table.columns().get(column),
+                        row -> table.rows().get(row).get(column)));
+        html.text("result", results::get).write(page.lead(table.name(), table.title()));
         page.note("Each variant ran with the same " + Format.count(comparison.done()) + " of the seeds "
                 + comparison.seeds()
                 + (comparison.done() < comparison.seeds().count() ? ". The comparison stopped early." : "."));
@@ -105,23 +84,11 @@ public final class ComparisonPage {
         }
     }
 
-    private void addMeasures(Variant variant) {
-        String id = "variant-" + comparison.variants().indexOf(variant);
-        Markup section = comparison.variants().size() == 2
-                ? page.lead(id, "Metrics")
-                : page.folded(id, "Metrics of " + variant.name());
-        new HtmlTable<>(comparison.of(variant))
-                .name("Metric", row -> row.measure().name())
-                .column(
-                        "Result",
-                        false,
-                        (cell, row) -> cell.element(
-                                "td", row.words(), "class", row.isWorse() ? "fail" : row.isBetter() ? "pass" : ""))
-                .number("Baseline", Difference::baselineValue)
-                .number("Variant", Difference::variantValue)
-                .number("Difference", Difference::size)
-                .number("95% interval", Difference::interval)
-                .write(section);
+    private void addMetrics(VariantResult result) {
+        page.folded(
+                "variant-" + comparison.variants().indexOf(result.variant()),
+                result.metrics().title());
+        page.table(result.metrics());
     }
 
     private void addMethod() {
@@ -133,8 +100,9 @@ public final class ComparisonPage {
                         + ". Differences between percentages are in percentage points (pp).",
                 "The interval contains the true difference with 95% confidence (bootstrap over the seeds, "
                         + Format.count(PairedDifference.SAMPLES) + " samples).",
-                "A difference is reported if it is statistically significant at the 5% level across all metrics and"
-                        + " variants in this report (paired randomization test with Holm's correction). It is marked"
+                "The first rank with a significant difference that matters decides: checks, thresholds, service, latency and outages, and internal metrics.",
+                "A difference is significant at the 5% level across the ranked metrics of two variants"
+                        + " (paired randomization test with Holm's correction). It is marked"
                         + " “perhaps” if it is significant only for that metric alone. About 1 in 20 such tests"
                         + " finds a difference where there is none.",
                 "“No difference found” does not prove that there is none. The interval shows how large it could be,"

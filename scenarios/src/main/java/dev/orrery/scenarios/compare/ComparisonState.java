@@ -3,6 +3,7 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.scenarios.compare.VariantCurves.Sums;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.request.RequestLedger;
@@ -24,12 +25,13 @@ public final class ComparisonState {
             keys -> new Saved(
                     keys.key("version", Saved::version, Codec.TEXT.as(text -> text, ComparisonState::current)),
                     keys.key("seeds", Saved::seeds, Codec.TEXT),
-                    keys.key("variants", Saved::variants, Codec.map(Codec.TEXT)),
+                    keys.key("inputs", Saved::inputs, Codec.map(Codec.object(Fingerprint::keys))),
                     keys.key("curves", Saved::curves, Codec.list(Sums.CODEC)),
                     keys.key("runs", Saved::runs, Codec.map(Codec.list(RunFigures.CODEC)))));
 
     private final List<Variant> variants;
     private final SeedRange seeds;
+    private final Map<String, Fingerprint> inputs = new LinkedHashMap<>();
     private final List<VariantCurves> curves;
     /** By place of a seed in its range, the figures of all variants. */
     private final SortedMap<Long, List<RunFigures>> figures = new TreeMap<>();
@@ -42,6 +44,7 @@ public final class ComparisonState {
     public ComparisonState(List<Variant> variants, SeedRange seeds) {
         this.variants = variants;
         this.seeds = seeds;
+        variants.forEach(variant -> inputs.put(variant.name(), Fingerprint.of(variant.subject())));
         curves = variants.stream()
                 .map(variant -> variant.subject().scenario())
                 .map(scenario -> new VariantCurves(scenario.warmUp(), scenario.duration()))
@@ -81,32 +84,31 @@ public final class ComparisonState {
 
     /** Returns the differences that these runs show. */
     synchronized Comparison compare() {
-        return Comparison.of(variants, seeds, figures, curves);
+        return new Comparison(variants, seeds, figures, curves);
     }
 
     /**
      * The document of a state.
      *
-     * @param variants the hash of each scenario by the name of its variant
+     * @param inputs the fingerprint of each scenario by the name of its variant
      * @param runs the figures of all variants by the place of a seed
      */
     private record Saved(
             String version,
             String seeds,
-            Map<String, String> variants,
+            Map<String, Fingerprint> inputs,
             List<Sums> curves,
             Map<String, List<RunFigures>> runs) {}
 
     /** Returns the state as JSON. */
     public synchronized String text() {
-        Map<String, String> hashes = new LinkedHashMap<>();
-        variants.forEach(variant -> hashes.put(variant.name(), variant.subject().sha256()));
+
         Map<String, List<RunFigures>> runs = new LinkedHashMap<>();
         figures.forEach((place, found) -> runs.put(place.toString(), found));
         return DOCUMENT.text(new Saved(
                 Version.current().stamp(),
                 seeds.toString(),
-                hashes,
+                inputs,
                 curves.stream().map(VariantCurves::sums).toList(),
                 runs));
     }
@@ -119,10 +121,14 @@ public final class ComparisonState {
      */
     public static ComparisonState read(String text, ComparisonState begun) {
         Saved saved = DOCUMENT.read(text);
-        Saved now = DOCUMENT.read(begun.text());
-
-        require("seeds", saved.seeds(), now.seeds());
-        require("variants", saved.variants(), now.variants());
+        require("seeds", saved.seeds(), begun.seeds.toString());
+        require("variants", List.copyOf(saved.inputs().keySet()), List.copyOf(begun.inputs.keySet()));
+        begun.inputs.forEach((name, now) -> {
+            List<String> changes = saved.inputs().getOrDefault(name, now).changes(now);
+            if (!changes.isEmpty()) {
+                throw new IllegalArgumentException(String.join(", ", changes) + "; to start again, omit --resume");
+            }
+        });
         ComparisonState state = new ComparisonState(begun.variants, begun.seeds);
         for (int i = 0; i < state.curves.size(); i++) {
             state.curves.get(i).add(saved.curves().get(i));

@@ -9,8 +9,6 @@ import dev.orrery.reports.plot.LinePlot.Reach;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.scenarios.Measure.Unit;
-import dev.orrery.scenarios.compare.Comparison.Certainty;
-import dev.orrery.scenarios.compare.Comparison.Difference;
 import dev.orrery.scenarios.compare.PairedDifference.Interval;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,23 +38,24 @@ final class MeasureCurves {
     /** Draws all measures that differ; none if the variants differ in more than one number or duration. */
     static List<Plot> of(Comparison comparison) {
         return VariedValue.of(comparison.variants())
-                .map(value -> new MeasureCurves(comparison.baseline(), value).plots(comparison.differences()))
+                .map(value -> new MeasureCurves(comparison.baseline(), value).plots(comparison.results()))
                 .orElse(List.of());
     }
 
-    private List<Plot> plots(List<Difference> differences) {
-        Map<String, Map<ComparedMeasure, List<Difference>>> groups = new LinkedHashMap<>();
-        differences.stream()
-                .sorted(Comparator.comparing(Difference::measure))
-                .forEach(each -> groups.computeIfAbsent(
-                                DETAIL.matcher(each.measure().name()).replaceFirst(""), name -> new LinkedHashMap<>())
-                        .computeIfAbsent(each.measure(), measure -> new ArrayList<>())
-                        .add(each));
+    private List<Plot> plots(List<VariantResult> results) {
+        Map<ComparedMeasure, Map<Variant, Difference>> all = new TreeMap<>();
+        results.forEach(result -> result.differences()
+                .forEach(each -> all.computeIfAbsent(each.measure(), first -> new LinkedHashMap<>())
+                        .put(result.variant(), each)));
+        Map<String, Map<ComparedMeasure, Map<Variant, Difference>>> groups = new LinkedHashMap<>();
+        all.forEach((measure, differences) -> groups.computeIfAbsent(
+                        DETAIL.matcher(measure.name()).replaceFirst(""), name -> new TreeMap<>())
+                .put(measure, differences));
         List<Plot> plots = new ArrayList<>();
         groups.forEach((name, measures) -> {
             boolean differs = measures.values().stream()
-                    .flatMap(List::stream)
-                    .anyMatch(each -> each.certainty() != Certainty.EQUAL);
+                    .flatMap(each -> each.values().stream())
+                    .anyMatch(each -> each.figures().differs());
             if (differs) {
                 plots.add(plot(name, measures));
             }
@@ -63,7 +63,7 @@ final class MeasureCurves {
         return plots;
     }
 
-    private Plot plot(String name, Map<ComparedMeasure, List<Difference>> measures) {
+    private Plot plot(String name, Map<ComparedMeasure, Map<Variant, Difference>> measures) {
         List<Line> lines = new ArrayList<>();
         List<Band> bands = new ArrayList<>();
         measures.forEach((measure, differences) -> {
@@ -72,7 +72,10 @@ final class MeasureCurves {
             List<Point> points = new ArrayList<>();
             List<Reach> reaches = new ArrayList<>();
             addMeans(differences, points, reaches);
-            lines.add(new Line(curve, Stroke.MEASURED, points));
+            lines.add(new Line(
+                    differences.values().stream().anyMatch(Difference::hasLowerBound) ? curve + " (at least)" : curve,
+                    Stroke.MEASURED,
+                    points));
             bands.add(new Band(measures.size() == 1 ? "95% interval" : curve + ", 95% interval", reaches));
         });
         Unit unit = measures.keySet().iterator().next().measure().unit();
@@ -87,21 +90,21 @@ final class MeasureCurves {
     }
 
     /** Adds each variant's mean, and the interval of its difference from the baseline, in the order of the varied value. */
-    private void addMeans(List<Difference> differences, List<Point> points, List<Reach> reaches) {
+    private void addMeans(Map<Variant, Difference> differences, List<Point> points, List<Reach> reaches) {
         Double first = value.numbers().get(baseline);
         if (first != null) {
-            double mean = scaled(differences.get(0), 0);
+            double mean = scaled(differences.values().iterator().next(), 0);
             points.add(new Point(first, mean));
             reaches.add(new Reach(first, mean, mean));
         }
-        for (Difference each : differences) {
-            Double number = value.numbers().get(each.variant());
+        differences.forEach((variant, each) -> {
+            Double number = value.numbers().get(variant);
             if (number != null) {
                 Interval interval = each.figures().interval();
                 points.add(new Point(number, scaled(each, each.figures().difference())));
                 reaches.add(new Reach(number, scaled(each, interval.low()), scaled(each, interval.high())));
             }
-        }
+        });
         points.sort(Comparator.comparingDouble(Point::x));
         reaches.sort(Comparator.comparingDouble(Reach::x));
     }

@@ -58,28 +58,26 @@ public record PairedDifference(
     /**
      * Compares the figures of two variants.
      *
-     * @param baseline by seed; {@link Double#NaN} if there was nothing to measure
+     * @param baseline by seed
      * @param variant in the same order of seeds
      * @param name decides the random samples, so that the result is always the same
-     * @return the difference; with 0 seeds if none has both figures
      */
     static PairedDifference of(double[] baseline, double[] variant, String name) {
         List<Group> groups = new ArrayList<>();
         Group all = new Group();
         boolean differs = false;
         for (int i = 0; i < baseline.length; i++) {
-            if (!Double.isNaN(baseline[i]) && !Double.isNaN(variant[i])) {
-                if (all.seeds < MAX_GROUPS) {
-                    groups.add(new Group());
-                }
-                Group seed = new Group();
-                seed.seeds = 1;
-                seed.difference = variant[i] - baseline[i];
-                seed.baseline = baseline[i];
-                groups.get(all.seeds % MAX_GROUPS).add(seed);
-                all.add(seed);
-                differs |= variant[i] != baseline[i];
+
+            if (all.seeds < MAX_GROUPS) {
+                groups.add(new Group());
             }
+            Group seed = new Group();
+            seed.seeds = 1;
+            seed.difference = variant[i] - baseline[i];
+            seed.baseline = baseline[i];
+            groups.get(all.seeds % MAX_GROUPS).add(seed);
+            all.add(seed);
+            differs |= variant[i] != baseline[i];
         }
         double mean = all.baseline / Math.max(1, all.seeds);
         if (!differs) {
@@ -109,24 +107,26 @@ public record PairedDifference(
     private static double chance(List<Group> groups, RandomStream random) {
         double[] sums = groups.stream().mapToDouble(group -> group.difference).toArray();
         double found = Math.abs(Arrays.stream(sums).sum()) * (1 - ROUNDING);
+        // Few seeds allow all exchanges to be tried. The first exchanges nothing, so the chance is never 0.
+        boolean isExact = StrictMath.pow(2, sums.length) <= SAMPLES;
+        int samples = isExact ? 1 << sums.length : SAMPLES;
         int asLarge = 1;
-        for (int sample = 0; sample < SAMPLES; sample++) {
+        for (int sample = 1; sample < samples; sample++) {
             double sum = 0;
             long signs = 0;
             for (int i = 0; i < sums.length; i++) {
-                signs = i % Long.SIZE == 0 ? random.next() : signs >>> 1;
+                signs = i % Long.SIZE != 0 ? signs >>> 1 : isExact ? sample : random.next();
                 sum += (signs & 1) == 0 ? sums[i] : -sums[i];
             }
             if (Math.abs(sum) >= found) {
                 asLarge++;
             }
         }
-        return (double) asLarge / (SAMPLES + 1);
+        return (double) asLarge / samples;
     }
 
-    /** Returns the same difference between runs without randomness, where no chance has a part. */
-    PairedDifference withoutChance() {
-        return new PairedDifference(seeds, baseline, variant, interval, relative, 1);
+    PairedDifference withChance(double other) {
+        return new PairedDifference(seeds, baseline, variant, interval, relative, other);
     }
 
     /** Returns whether the figures differ in any seed. */

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.compare;
 
+import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.NoteCounter;
 import dev.orrery.scenarios.run.RunOptions;
@@ -57,11 +59,17 @@ public final class PairedRuns {
                 RunOptions options =
                         RunOptions.LEAN.keepGoing(true).observer(notes).progress(untilUnwanted);
                 FinishedRun run = Runs.run(variant.subject(), seed, options);
-                if (run.result().outcome().interrupted()) {
+                RunOutcome outcome = run.result().outcome();
+                if (!outcome.interrupted() && !outcome.expected() && Signature.fails(run.result(), outcome.expect())) {
+                    // A plain run may stop at the expected failure, before anything else fails.
+                    outcome = Runs.run(variant.subject(), seed, RunOptions.LEAN.progress(untilUnwanted))
+                            .result()
+                            .outcome();
+                }
+                if (outcome.interrupted()) {
                     return;
                 }
-                found.add(RunFigures.of(
-                        run, notes, state.variants().stream().anyMatch(other -> timeout(other) > timeout(variant))));
+                found.add(RunFigures.of(run, notes, outcome.amongSeeds()));
                 ledgers.add(run.broken() == null ? run.requests().ledger() : null);
             } catch (SetupException sameForEverySeed) {
                 throw sameForEverySeed;
@@ -73,9 +81,5 @@ public final class PairedRuns {
             }
         }
         state.add(place, found, ledgers);
-    }
-
-    private static long timeout(Variant variant) {
-        return variant.subject().scenario().workload().timeout();
     }
 }

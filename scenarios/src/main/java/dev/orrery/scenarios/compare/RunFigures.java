@@ -4,11 +4,15 @@ import static dev.orrery.scenarios.Threshold.ALL_OPERATIONS;
 
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Metric;
+import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.Threshold.Part;
 import dev.orrery.scenarios.compare.ComparedMeasure.Kind;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.Breach;
+import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
@@ -17,97 +21,100 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.NoteCounter;
 import dev.orrery.scenarios.run.RunMetrics;
 import dev.orrery.sim.exhibit.BackendLoad;
+import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.exhibit.Leadership;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The measured figures of a run.
  *
  * @param isComplete whether the run reached its end; if not, only its checks count
  * @param verdict the verdict; a failure that the scenario expects counts as passed
- * @param values the figures
- * @param cutShort the names of the metrics that are only lower bounds, because the run ended or its clients gave up
+ * @param values the metrics. A check or threshold has 100 if it failed, and a lower bound of 0 if it is undecided
  * @param warnings the warnings about the scenario's faults and settings
  */
 record RunFigures(
-        boolean isComplete,
-        Verdict verdict,
-        Map<ComparedMeasure, Double> values,
-        List<String> cutShort,
-        List<FaultWarning> warnings) {
+        boolean isComplete, Verdict verdict, Map<ComparedMeasure, Measured> values, List<FaultWarning> warnings) {
 
-    private static final double PERCENT = 100;
+    private static final Measured FAILED = new Measured(100, false);
 
-    /** The figures as a part of a comparison's state. Each value is a list: the kind of its measure, the name, the number and the catalogue's entry. */
+    /** The figures as a part of a comparison's state. Each value is a list: the kind of its measure, the name, the number, the catalogue's entry, and whether it is a lower bound. */
     static final Codec<RunFigures> CODEC = Codec.object(keys -> new RunFigures(
             keys.key("complete", RunFigures::isComplete, Codec.FLAG),
             keys.key("verdict", RunFigures::verdict, Codec.word(Verdict.values(), Verdict::name)),
             keys.key(
                     "values",
                     RunFigures::values,
-                    Codec.list(Codec.list(Codec.CELL)).as(RunFigures::rows, RunFigures::values)),
-            keys.optionalList("cutShort", RunFigures::cutShort, Codec.TEXT),
+                    Codec.list(Codec.list(Codec.TEXT)).as(RunFigures::rows, RunFigures::values)),
             keys.key("warnings", RunFigures::warnings, Codec.list(ResultJson.FAULT_WARNING), List.of())));
 
     private static final ComparedMeasure FAILED_RUNS = failure(Kind.FAILED_RUNS, Measure.FAILED_RUNS.word());
 
-    /** The hit rate of a load balancer's caches, a percentage of which more is better. */
-    private static final ComparedMeasure HIT_RATE = new ComparedMeasure(Kind.WHOLE_RUN, Measure.ANSWERED, "hit rate");
-
-    /**
-     * Measures a run, given the counter that observed it.
-     *
-     * @param givesUpSooner whether another variant has a longer timeout, beside which this run's timeouts must not look fast
-     */
-    static RunFigures of(FinishedRun run, NoteCounter notes, boolean givesUpSooner) {
+    /** Measures a run, given the counter that observed it. */
+    static RunFigures of(FinishedRun run, NoteCounter notes, Verdict verdict) {
         RunResult result = run.result();
         RunMetrics metrics = run.metrics(notes);
-        Map<ComparedMeasure, Double> values = new TreeMap<>();
-        List<String> cutShort = new ArrayList<>();
-        compared(run, metrics, notes).forEach((metric, kind) -> {
-            ComparedMeasure row = new ComparedMeasure(kind, metric.measure(), metric.label());
-            Optional<BigDecimal> value = metrics.value(metric);
-            value.ifPresent(known -> values.put(row, known.doubleValue()));
-            if (metrics.isCutShort(metric)
-                    || (givesUpSooner && value.isPresent() && metrics.isCappedByTimeout(metric, value.get()))) {
-                cutShort.add(row.name());
-            }
-        });
+        Map<ComparedMeasure, Measured> values = new TreeMap<>();
+        compared(run, metrics, notes)
+                .forEach((metric, kind) -> metrics.measured(metric)
+                        .ifPresent(value ->
+                                values.put(new ComparedMeasure(kind, metric.measure(), metric.label()), value)));
         List<BackendLoad> backends = run.backends();
         if (!backends.isEmpty()) {
             // These servers do not talk to each other.
             values.keySet().removeIf(row -> row.measure().source() == Measure.Source.TRAFFIC);
         }
-        BackendLoad.hitPercent(backends).ifPresent(rate -> values.put(HIT_RATE, rate));
-        for (Breach breach : Breach.in(result)) {
-            values.put(FAILED_RUNS, PERCENT);
-            values.put(failure(breach.isCheck() ? Kind.CHECK : Kind.THRESHOLD, breach.title()), PERCENT);
+        BackendLoad.hitPercent(backends)
+                .ifPresent(rate -> values.put(ComparedMeasure.HIT_RATE, new Measured(BigDecimal.valueOf(rate), false)));
+        boolean isIdle = verdict == Verdict.INCONCLUSIVE && result.operations().ok() == 0;
+        for (CheckVerdict check : result.checks()) {
+            if (!result.details().notGuaranteed().containsKey(check.name())) {
+                values.put(
+                        failure(Kind.CHECK, Breach.title(check.name())),
+                        new Measured(0, isIdle || check.verdict() == Verdict.INCONCLUSIVE));
+            }
         }
-        // The run went on after the expected failure, so other checks may have failed too.
-        Verdict verdict = Signature.fails(result, result.outcome().expect())
-                ? Verdict.PASS
-                : result.outcome().verdict();
+        // A result lists these only if they fail.
+        Stream.of(Signature.CRASH, Breach.title(StandingCheck.NO_EXCEPTION.text()))
+                .forEach(name -> values.put(failure(Kind.CHECK, name), new Measured(0, false)));
+        result.thresholds()
+                .forEach(limit -> values.put(
+                        failure(Kind.THRESHOLD, Breach.title(limit)),
+                        new Measured(0, limit.verdict() == Verdict.INCONCLUSIVE)));
+        for (Breach breach : Breach.in(result)) {
+            values.put(FAILED_RUNS, FAILED);
+            values.put(failure(breach.isCheck() ? Kind.CHECK : Kind.THRESHOLD, breach.title()), FAILED);
+        }
+
         return new RunFigures(
-                run.broken() == null, verdict, values, cutShort, result.plan().caveats());
+                run.broken() == null, verdict, values, result.plan().caveats());
     }
 
     /** Returns each metric of the catalogue that applies to a run, and the details by operation, zone and event. */
     private static Map<Metric, Kind> compared(FinishedRun run, RunMetrics metrics, NoteCounter notes) {
         Map<Metric, Kind> all = new LinkedHashMap<>();
+        // The standbys of a leader election are meant to wait, and a job has its own metrics.
+        String main = run.result().lock() instanceof Leadership || run.result().lock() instanceof JobRuns
+                ? ""
+                : run.requests().mainOperation();
         for (Measure measure : Measure.LIMITED) {
+            Kind kind =
+                    measure.isLatency() && !main.equals(LatencyFigures.ALL) ? Kind.OPERATION_LATENCY : Kind.WHOLE_RUN;
             if (run.result().hasLoad() && metrics.unmetNeed(measure).isEmpty()) {
-                Metric.usual(measure, ALL_OPERATIONS, Part.WHOLE).forEach(metric -> all.put(metric, Kind.WHOLE_RUN));
+                Metric.usual(measure, ALL_OPERATIONS, Part.WHOLE).forEach(metric -> all.put(metric, kind));
             }
         }
 
         for (String f : run.requests().ledger().timedByName().keySet()) {
             Metric.usual(Measure.PERCENTILE, f, Part.WHOLE)
-                    .forEach(metric -> all.putIfAbsent(metric, Kind.OPERATION_LATENCY));
+                    .forEach(metric ->
+                            all.putIfAbsent(metric, f.equals(main) ? Kind.WHOLE_RUN : Kind.OPERATION_LATENCY));
         }
         List<String> zones = run.history().zones();
         for (String zone : zones.size() > 1 ? zones : List.<String>of()) {
@@ -126,36 +133,47 @@ record RunFigures(
 
     /** Returns the figures of a run that an exception ended without a result. */
     static RunFigures ofCrash() {
-        Map<ComparedMeasure, Double> values =
-                Map.of(FAILED_RUNS, PERCENT, failure(Kind.CHECK, Signature.CRASH), PERCENT);
-        return new RunFigures(false, Verdict.FAIL, values, List.of(), List.of());
+        Map<ComparedMeasure, Measured> values =
+                Map.of(FAILED_RUNS, FAILED, failure(Kind.CHECK, Signature.CRASH), FAILED);
+        return new RunFigures(false, Verdict.FAIL, values, List.of());
     }
 
-    private static List<List<Object>> rows(Map<ComparedMeasure, Double> values) {
+    private static List<List<String>> rows(Map<ComparedMeasure, Measured> values) {
         return values.entrySet().stream()
-                .map(value -> List.<Object>of(
+                .map(value -> List.of(
                         value.getKey().kind().name(),
                         value.getKey().name(),
-                        value.getValue(),
-                        value.getKey().measure().name()))
+                        value.getValue().value().toString(),
+                        value.getKey().measure().name(),
+                        String.valueOf(value.getValue().atLeast())))
                 .toList();
     }
 
-    private static Map<ComparedMeasure, Double> values(List<List<Object>> rows) {
-        Map<ComparedMeasure, Double> values = new TreeMap<>();
+    private static Map<ComparedMeasure, Measured> values(List<List<String>> rows) {
+        Map<ComparedMeasure, Measured> values = new TreeMap<>();
         rows.forEach(row -> values.put(
-                new ComparedMeasure(
-                        Kind.valueOf((String) row.get(0)), Measure.valueOf((String) row.get(3)), (String) row.get(1)),
-                ((Number) row.get(2)).doubleValue()));
+                new ComparedMeasure(Kind.valueOf(row.get(0)), Measure.valueOf(row.get(3)), row.get(1)),
+                new Measured(new BigDecimal(row.get(2)), Boolean.parseBoolean(row.get(4)))));
         return values;
     }
 
-    /** Returns a figure; {@link Double#NaN} if there was nothing to measure. */
-    double get(ComparedMeasure measure) {
-        if (!isComplete && !measure.kind().isShareOfRuns()) {
-            return Double.NaN;
-        }
-        boolean isZeroIfAbsent = measure.kind().isShareOfRuns() || measure.kind() == Kind.EVENT;
-        return values.getOrDefault(measure, isZeroIfAbsent ? 0 : Double.NaN);
+    /** Returns a value; empty if there was nothing to measure. A check or threshold that the run did not evaluate is undecided. */
+    Optional<Measured> get(ComparedMeasure measure) {
+        Kind kind = measure.kind();
+        Measured absent = kind.isShareOfRuns() || kind == Kind.EVENT
+                ? new Measured(0, kind == Kind.CHECK || kind == Kind.THRESHOLD)
+                : null;
+        return Optional.ofNullable(values.getOrDefault(measure, absent))
+                .filter(value -> isComplete || kind.isShareOfRuns());
+    }
+
+    /** Returns the verdict of all checks, or of all thresholds. */
+    Verdict verdictOf(Kind kind) {
+        List<Measured> own = values.entrySet().stream()
+                .filter(each -> each.getKey().kind() == kind)
+                .map(Map.Entry::getValue)
+                .toList();
+        boolean isUndecided = !isComplete || own.stream().anyMatch(Measured::atLeast);
+        return own.contains(FAILED) ? Verdict.FAIL : isUndecided ? Verdict.INCONCLUSIVE : Verdict.PASS;
     }
 }

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.compare;
 
 import dev.orrery.reports.page.PageFrame;
-import dev.orrery.reports.page.Verdicts;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.Plot;
@@ -18,7 +17,6 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
-import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -58,7 +56,7 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
                 Format.count(counts.ok()),
                 Format.count(counts.failedOrLate()),
                 Format.count(counts.unknown()),
-                Durations.brief(result.unavailable()),
+                run.impact().outage(result.unavailable()).text(),
                 latency == null
                         ? "-"
                         : run.impact().latency(latency.f(), latency.p50()).text(),
@@ -89,8 +87,9 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
         String systems =
                 results.stream().map(each -> each.run().system().name()).collect(Collectors.joining(" and "));
         PageFrame page = new PageFrame("Comparison", scenario.name() + " on " + systems);
-        List<Verdict> verdicts =
-                results.stream().map(result -> Verdicts.of(result.run())).toList();
+        List<Verdict> verdicts = results.stream()
+                .map(result -> result.run().outcome().againstExpectation())
+                .toList();
         int passed = Collections.frequency(verdicts, Verdict.PASS);
         Verdict verdict = passed == verdicts.size()
                 ? Verdict.PASS

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.compare;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
@@ -27,16 +28,15 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
 
     /** Returns the value; empty if the variants differ in something else, or fewer than two of them have a number. */
     static Optional<VariedValue> of(List<Variant> variants) {
-        List<String> keys =
-                variants.stream().skip(1).map(VariedValue::key).distinct().toList();
-        if (keys.size() != 1 || keys.get(0).isEmpty()) {
+        String key = commonKey(variants);
+        if (key.isEmpty()) {
             return Optional.empty();
         }
-        String key = keys.get(0);
         Map<Variant, Double> numbers = new LinkedHashMap<>();
         String unit = "";
         for (Variant variant : variants) {
-            String text = variant.name().startsWith(key + "=")
+            // An option may expand its value, as an election timeout does to a range.
+            String text = variant.name().startsWith(key + "=") && !key.startsWith(SYSTEM_OPTIONS)
                     ? variant.name().substring(key.length() + 1)
                     : valueIn(variant.subject().scenario(), key);
             Matcher number = NUMBER.matcher(text);
@@ -49,6 +49,25 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
             }
         }
         return numbers.size() < 2 ? Optional.empty() : Optional.of(new VariedValue(key, unit, numbers));
+    }
+
+    /** Returns a short name for a variant. If all variants set one key, the baseline is named by its own value. */
+    static String label(Variant variant, List<Variant> variants) {
+        String key = commonKey(variants);
+        String value = key.isEmpty() || !key(variant).isEmpty()
+                ? ""
+                : valueIn(variant.subject().scenario(), key);
+        return (value.isEmpty() ? variant.name() : Overrides.shown(key + "=" + value))
+                .replace(SYSTEM_OPTIONS, "")
+                .replace(", ", " ");
+    }
+
+    private static String commonKey(List<Variant> variants) {
+        return variants.stream()
+                .skip(1)
+                .map(VariedValue::key)
+                .reduce((one, other) -> one.equals(other) ? one : "")
+                .orElse("");
     }
 
     /** Returns the only key that a variant sets; empty if it sets none or several. */

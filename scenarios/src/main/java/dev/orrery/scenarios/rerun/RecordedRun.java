@@ -2,8 +2,7 @@ package dev.orrery.scenarios.rerun;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.MountChecksums;
-import dev.orrery.scenarios.folder.ProgramHash;
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.StoredComparison;
@@ -15,7 +14,6 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.source.ScenarioText;
-import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,8 +102,11 @@ public final class RecordedRun {
             notes.add("the trace was changed after the run: its hash does not match");
         }
         compared.add(String.valueOf(file.path().getFileName()));
-        compareOrigin(file.orrery(), file.sha256(), Subject.of(subject.scenario(), file.source()));
-        return withChangedMounts(Replay.of(file, subject, progress), subject);
+        return withChanges(
+                Replay.of(file, subject, progress),
+                file.orrery(),
+                file.sha256(),
+                Subject.of(subject.scenario(), file.source()));
     }
 
     private Replay replayResult(Progress progress) throws IOException, RunFolderException {
@@ -122,24 +123,21 @@ public final class RecordedRun {
         Subject subject =
                 ScenarioText.parseStored(scenario, text, recorded.source().version());
         skipped.add("message contents: the run has no trace, which `run --trace` records");
-        compareOrigin(recorded.source().version(), recorded.source().sha256(), Subject.of(subject.scenario(), text));
-        return withChangedMounts(Replay.of(recorded, subject, progress), subject);
+        return withChanges(
+                Replay.of(recorded, subject, progress),
+                recorded.source().version(),
+                recorded.source().sha256(),
+                Subject.of(subject.scenario(), text));
     }
 
-    private Replay withChangedMounts(Replay replay, Subject subject) throws IOException {
-        MountChecksums.change(trace().resolveSibling("."), subject.scenario(), replay instanceof Replay.Different)
-                .ifPresent(notes::add);
+    /** Notes how the inputs have changed. New files are mentioned only if the replay differs. */
+    private Replay withChanges(Replay replay, String version, String sha256, Subject subject) throws IOException {
+        Fingerprint stored = Fingerprint.read(trace().resolveSibling("."), version, sha256);
+        Fingerprint current = Fingerprint.of(subject);
+        boolean countsNewFiles =
+                replay instanceof Replay.Different && !stored.files().isEmpty();
+        stored.changes(countsNewFiles ? current : current.limitedTo(stored))
+                .forEach(change -> notes.add("since the run, " + change));
         return replay;
-    }
-
-    private void compareOrigin(String writtenBy, String sha256, Subject subject) throws IOException {
-        String version = Version.current().stamp();
-        if (!writtenBy.equals(version)) {
-            notes.add("the run was recorded by orrery " + writtenBy + "; this is " + version);
-        }
-        if (!sha256.equals(subject.sha256())) {
-            notes.add("the scenario was changed after the run: its hash does not match");
-        }
-        ProgramHash.change(trace().resolveSibling("."), subject.scenario()).ifPresent(notes::add);
     }
 }

@@ -2,8 +2,7 @@ package dev.orrery.scenarios.source;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.MountChecksums;
-import dev.orrery.scenarios.folder.ProgramHash;
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.invocation.Invocation;
@@ -64,17 +63,19 @@ public record RunArgument(
         }
         try {
             RunResult recorded = SavedRun.result(folder);
-            Subject subject = ScenarioText.parseStored(
-                    scenario, TextFile.read(scenario), recorded.source().version());
+            String text = TextFile.read(scenario);
+            Subject subject =
+                    ScenarioText.parseStored(scenario, text, recorded.source().version());
             if (recorded.scheduler().schedule().equals(Schedule.EXHAUSTIVE)) {
                 throw new UsageException(
                         folder + " contains the counterexample of an exhaustive search, not a run; see: orrery explain "
                                 + folder);
             }
             Seed seed = chosen == null ? recorded.source().seed() : chosen;
-            ProgramHash.change(folder, subject.scenario()).ifPresent(change -> Invocation.report("warning: " + change));
-            MountChecksums.change(folder, subject.scenario(), /* withNewFiles= */ false)
-                    .ifPresent(change -> Invocation.report("warning: " + change));
+            Fingerprint stored = Fingerprint.read(
+                    folder, recorded.source().version(), recorded.source().sha256());
+            stored.changes(Fingerprint.of(Subject.of(subject.scenario(), text)).limitedTo(stored))
+                    .forEach(change -> Invocation.report("warning: since the run, " + change));
             return new RunArgument(
                     subject, seed, folder, recorded, subject.scenario().name());
         } catch (IOException failed) {

@@ -88,8 +88,8 @@ public final class JUnitReport {
                 + property("seeds", summary.plan().range())
                 + property("run", summary.seeds())
                 + property("ending", summary.ending().text())
-                + property("orrery", summary.plan().version())
-                + property("scenarioSha256", summary.plan().sha256())
+                + property("orrery", summary.plan().inputs().version())
+                + property("scenarioSha256", summary.plan().inputs().sha256())
                 + "  </properties>\n";
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.sweep;
 
+import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.SeedRange;
@@ -23,11 +24,23 @@ public final class Merge {
      */
     public static Part of(List<Part> parts) {
         SweepPlan whole = parts.get(0).plan().whole();
-        for (Part part : parts) {
-            String difference = difference(whole, part.plan().whole());
-            if (!difference.isEmpty()) {
-                throw new UsageException("these are parts of different sweeps: " + difference);
+        List<SweepPlan> plans =
+                parts.stream().map(part -> part.plan().whole()).distinct().toList();
+        for (SweepPlan plan : plans) {
+            for (SweepPlan other : plans) {
+                String difference = difference(
+                        plan,
+                        other,
+                        plan.inputs()
+                                .limitedTo(other.inputs())
+                                .changes(other.inputs().limitedTo(plan.inputs())));
+                if (!difference.isEmpty()) {
+                    throw new UsageException("these are parts of different sweeps: " + difference);
+                }
             }
+            whole.inputs()
+                    .changes(plan.inputs())
+                    .forEach(change -> Invocation.report("warning: between the parts, " + change));
         }
         List<String> wrong = new ArrayList<>();
         Tally tally = new Tally(whole.goals());
@@ -63,7 +76,7 @@ public final class Merge {
     private static List<Part> distinct(List<Part> parts) {
         return parts.stream()
                 .collect(Collectors.toMap(
-                        Part::plan, part -> part, (one, other) -> one.done() >= other.done() ? one : other))
+                        Merge::name, part -> part, (one, other) -> one.done() >= other.done() ? one : other))
                 .values()
                 .stream()
                 .sorted(Comparator.comparing((Part part) -> part.plan().range().first(), Long::compareUnsigned)
@@ -72,13 +85,12 @@ public final class Merge {
     }
 
     /** Describes the differences between two sweeps; empty if there are none. */
-    public static String difference(SweepPlan one, SweepPlan other) {
+    static String difference(SweepPlan one, SweepPlan other, List<String> changedInputs) {
         List<String> differences = new ArrayList<>();
         compare("scenario", one.scenario(), other.scenario(), differences);
-        if (differences.isEmpty() && !one.sha256().equals(other.sha256())) {
-            differences.add("the scenario file of " + one.scenario() + " has changed");
+        if (differences.isEmpty()) {
+            differences.addAll(changedInputs);
         }
-        compare("version", one.version(), other.version(), differences);
         compare("seeds", one.seeds().toString(), other.seeds().toString(), differences);
         compare("part", one.part() + "/" + one.of(), other.part() + "/" + other.of(), differences);
         return String.join(", ", differences);

@@ -14,6 +14,7 @@ import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.ResultJson;
@@ -71,8 +72,7 @@ public final class PartFile {
         return new SweepPlan(
                 keys.key("scenario", SweepPlan::scenario, TEXT),
                 keys.key("overrides", SweepPlan::overrides, list(TEXT), List.of()),
-                keys.key("sha256", SweepPlan::sha256, TEXT),
-                keys.key("version", SweepPlan::version, TEXT),
+                keys.part(SweepPlan::inputs, Fingerprint::keys),
                 keys.key("expect", SweepPlan::expect, ReleasedNames.CHECKS.codec()),
                 keys.key("goals", SweepPlan::goals, list(TEXT)),
                 keys.key("seeds", SweepPlan::seeds, TEXT.as(SeedRange::toString, SeedRange::parse)),
@@ -203,6 +203,8 @@ public final class PartFile {
         read.missed = keys.key("missed", row -> row.missed, NUMBER);
         read.worst = keys.nullable("worst", row -> row.worst, TEXT);
         read.worstSeed = keys.key("worstSeed", row -> row.worstSeed, SEED);
+        read.atLeastFrom = keys.optional(
+                "atLeastFrom", row -> row.atLeastFrom, TEXT.as(BigDecimal::toPlainString, BigDecimal::new));
         keys.key("values", PartFile::runsByValue, map(NUMBER))
                 .forEach((value, runs) -> read.add(new BigDecimal(value), runs));
         return read;

@@ -2,7 +2,7 @@ package dev.orrery.scenarios.sweep;
 
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.result.ImpactPeriod.Time;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.random.Seed;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -30,7 +30,7 @@ final class SeedSpread {
                 keys.key("atLeast", Sample::atLeast, Codec.FLAG),
                 keys.key("seed", Sample::seed, Codec.SEED)));
 
-        static Sample of(@Nullable Time time, long seed) {
+        static Sample of(@Nullable Measured time, long seed) {
             return time == null ? new Sample(0, false, seed) : new Sample(time.nanos(), time.atLeast(), seed);
         }
 
@@ -39,7 +39,7 @@ final class SeedSpread {
         }
 
         String text() {
-            return nanos == 0 ? "none" : new Time(nanos, atLeast).text();
+            return nanos == 0 ? "none" : new Measured(nanos, atLeast).text();
         }
 
         String withSeed() {

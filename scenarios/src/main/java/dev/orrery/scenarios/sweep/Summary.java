@@ -7,12 +7,14 @@ import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
+import dev.orrery.scenarios.seeds.SeedCounts;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,55 +28,26 @@ public final class Summary {
     /** The number of decimals of a share. */
     private static final int DECIMALS = 6;
 
-    private static final String PASSED_IN_ALL_RUNS = "passed in all runs";
-
     private final Part part;
-    private final List<String> words = new ArrayList<>();
-    private final Verdict verdict;
+    private final SeedCounts counts;
+    private final SeedCounts.Judgement judgement;
 
     /** Creates the summary of the runs so far. */
     public Summary(Part part) {
         this.part = part;
-        verdict = verdictWithReasons();
-    }
-
-    private Verdict verdictWithReasons() {
-        if (expectsFailure()) {
-            if (failedOtherwise() > 0) {
-                words.add(Counted.of(failedOtherwise(), "run") + " failed without a failure of " + expect());
-            }
-            if (shown() == 0 && inconclusive() == 0) {
-                words.add(expect() + " was expected to fail, but " + PASSED_IN_ALL_RUNS);
-            }
-        } else if (failed() > 0) {
-            words.add(Counted.of(failed(), "run") + " failed");
-        }
-        for (String goal : goalsMissed()) {
-            words.add("no run reached the goal " + goal);
-        }
-        if (!words.isEmpty()) {
-            return Verdict.FAIL;
-        }
-        // The faults of a hunt excuse a run without a verdict, but not a check that throws.
-        if (hunt() != null && !expectsFailure() && tally().brokenChecks == 0) {
-            if (!HuntScope.isEnough(tested(), seeds())) {
-                words.add("only " + Counted.grouped(tested()) + " of " + Counted.of(seeds(), "variation")
-                        + " tested anything");
-                return Verdict.INCONCLUSIVE;
-            }
-            if (!coverage().neverSucceeded().isEmpty()) {
-                words.add(String.join(", ", coverage().neverSucceeded()) + " never succeeded");
-                return Verdict.INCONCLUSIVE;
-            }
-        } else if (expectsFailure() ? shown() == 0 : inconclusive() > 0) {
-            words.add(Counted.of(inconclusive(), "run") + " had no verdict");
-            return Verdict.INCONCLUSIVE;
-        }
-        if (seeds() == 0) {
-            words.add("no seed was run");
-            return Verdict.INCONCLUSIVE;
-        }
-        return Verdict.PASS;
+        counts = new SeedCounts(
+                expect(),
+                hunt() != null,
+                seeds(),
+                failed() - shown(),
+                shown(),
+                inconclusive(),
+                tally().brokenChecks,
+                tested(),
+                plan().goals().stream().filter(goal -> goal(goal).times() == 0).toList(),
+                coverage().neverSucceeded());
+        judgement = counts.judge(
+                !part.isComplete() ? Verdict.INCONCLUSIVE : plan().isWhole() ? Verdict.FAIL : Verdict.PASS);
     }
 
     /** Returns the state of the sweep. */
@@ -99,19 +72,19 @@ public final class Summary {
 
     /** Returns whether the sweep ended as the scenario expects. */
     public Verdict verdict() {
-        return verdict;
+        return judgement.verdict();
     }
 
     /** Returns the reasons why it did not; empty if it did. */
     public List<String> words() {
-        return List.copyOf(words);
+        return judgement.reasons();
     }
 
     /** Returns the reasons like {@link #words}, but never calls a check passed that was not exercised. */
     public List<String> reasons() {
         return notExercised().containsKey(expect())
-                ? words.stream()
-                        .map(reason -> reason.replace(PASSED_IN_ALL_RUNS, "was not exercised in any run"))
+                ? words().stream()
+                        .map(reason -> reason.replace(SeedCounts.PASSED_IN_ALL_RUNS, "was not exercised in any run"))
                         .toList()
                 : words();
     }
@@ -171,13 +144,11 @@ public final class Summary {
                 + (untested == 0 ? "" : " (" + Counted.of(untested, "check") + " not exercised)");
     }
 
-    private long failedOtherwise() {
-        return failed() - shown();
-    }
-
-    /** Returns the failures by signature, the most frequent first. */
+    /** Returns the failures by signature: the most frequent first, and the expected failure last. */
     public List<Group> failures() {
-        return tally().failures.list();
+        return tally().failures.list().stream()
+                .sorted(Comparator.comparing(group -> group.signature().check().equals(expect())))
+                .toList();
     }
 
     /** Returns the inconclusive runs by signature, the most frequent first. */
@@ -197,11 +168,7 @@ public final class Summary {
 
     /** Returns the goals that no run reached, if all seeds of the sweep were run. */
     public List<String> goalsMissed() {
-        return plan().isWhole() && part.isComplete()
-                ? plan().goals().stream()
-                        .filter(goal -> goal(goal).times() == 0)
-                        .toList()
-                : List.of();
+        return plan().isWhole() && part.isComplete() ? counts.unreachedGoals() : List.of();
     }
 
     /** Returns the checks and thresholds that no run exercised, each with the reason from one of the runs. */
@@ -219,7 +186,11 @@ public final class Summary {
 
     /** Returns the warnings that belong beside the verdict. */
     public List<String> warnings() {
-        return tally().faultWarnings.lines(tally().runs());
+        List<String> warnings = new ArrayList<>(tally().faultWarnings.lines(tally().runs()));
+        if (verdict() == Verdict.PASS) {
+            counts.missing().forEach(what -> warnings.add("in this part, " + what + ": `sweep merge` decides"));
+        }
+        return warnings;
     }
 
     /** Returns how often a goal was reached. */
@@ -239,7 +210,15 @@ public final class Summary {
      * @param worstSeed the smallest seed with the worst value
      */
     public record Threshold(
-            String name, String limit, long seeds, long missed, String median, String worst, long worstSeed) {
+            String name,
+            String limit,
+            long seeds,
+            long missed,
+            String median,
+            String worst,
+            long worstSeed,
+            boolean medianAtLeast,
+            boolean worstAtLeast) {
         /** Returns whether all runs with a value met the limit. */
         public Verdict verdict() {
             return missed == 0 ? Verdict.PASS : Verdict.FAIL;
@@ -248,7 +227,8 @@ public final class Summary {
         /** Returns the words that follow the name. */
         public String words() {
             return (missed == 0 ? "met by " : "missed by " + Counted.grouped(missed) + " of ")
-                    + Counted.of(seeds, "seed") + "; median " + median + ", worst " + worst + " with seed "
+                    + Counted.of(seeds, "seed") + "; median " + (medianAtLeast ? ">=" : "") + median + ", worst "
+                    + (worstAtLeast ? ">=" : "") + worst + " with seed "
                     + new Seed(worstSeed).brief() + "; limit " + limit;
         }
     }
@@ -257,7 +237,15 @@ public final class Summary {
     public List<Threshold> thresholds() {
         return tally().thresholds.rows().values().stream()
                 .map(row -> new Threshold(
-                        row.name, row.limit, row.runs(), row.missed, row.median(), row.worstText(), row.worstSeed))
+                        row.name,
+                        row.limit,
+                        row.runs(),
+                        row.missed,
+                        row.brief(row.median().value()),
+                        row.worstText(),
+                        row.worstSeed,
+                        row.median().atLeast(),
+                        row.atLeastFrom != null))
                 .toList();
     }
 

@@ -82,10 +82,10 @@ public final class SummaryJson {
     }
 
     private static SweepPlan plan(Keys<SweepPlan> keys) {
-        keys.written("orrery", SweepPlan::version, TEXT);
+        keys.written("orrery", plan -> plan.inputs().version(), TEXT);
         keys.written("scenario", SweepPlan::scenario, TEXT);
         keys.written("overrides", SweepPlan::overrides, list(TEXT));
-        keys.written("scenarioSha256", SweepPlan::sha256, TEXT);
+        keys.written("scenarioSha256", plan -> plan.inputs().sha256(), TEXT);
         keys.written("range", plan -> plan.seeds().toString(), TEXT);
         keys.written("part", plan -> plan.part() + "/" + plan.of(), TEXT);
         return keys.whole();
@@ -161,6 +161,8 @@ public final class SummaryJson {
         keys.written("median", Summary.Threshold::median, TEXT);
         keys.written("worst", Summary.Threshold::worst, TEXT);
         keys.written("worstSeed", Summary.Threshold::worstSeed, SEED);
+        keys.written("medianAtLeast", Summary.Threshold::medianAtLeast, FLAG);
+        keys.written("worstAtLeast", Summary.Threshold::worstAtLeast, FLAG);
         return keys.whole();
     }
 

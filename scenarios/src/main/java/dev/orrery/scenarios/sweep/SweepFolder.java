@@ -6,6 +6,7 @@ import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.source.InputFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,13 +18,13 @@ import java.nio.file.Path;
 public final class SweepFolder {
     private final Path path;
     private final String suffix;
-    /** The number of seeds in the state that an earlier command has left for the same sweep. Fewer ones do not replace it. */
-    private final long earlier;
+    /** The state that an earlier command has left for the same sweep. */
+    private final Part earlier;
 
     private SweepFolder(Path path, SweepPlan plan) {
         this.path = path;
         this.suffix = plan.isWhole() ? "" : "-" + plan.part() + "-of-" + plan.of();
-        this.earlier = done(plan);
+        this.earlier = stored(plan);
     }
 
     /**
@@ -47,17 +48,17 @@ public final class SweepFolder {
         OutputFile.check(report(), OutputKind.SUMMARY);
     }
 
-    private long done(SweepPlan plan) {
+    private Part stored(SweepPlan plan) {
         try {
-            return read(plan).done();
+            return read(plan);
         } catch (FolderException | IllegalArgumentException other) {
-            return 0;
+            return Part.begin(plan);
         }
     }
 
     /** Returns the number of seeds that an earlier command has run for the same sweep. */
     public long earlier() {
-        return earlier;
+        return earlier.done();
     }
 
     /** Returns the file with the state of the sweep, a {@link PartFile}. */
@@ -100,9 +101,10 @@ public final class SweepFolder {
             return Part.begin(plan);
         }
         Part part = PartFile.read(InputFile.read(part()));
-        String difference = Merge.difference(part.plan(), plan);
+        String difference =
+                Merge.difference(part.plan(), plan, part.plan().inputs().changes(plan.inputs()));
         if (!difference.isEmpty()) {
-            throw new IllegalArgumentException("it belongs to another sweep: " + difference);
+            throw new IllegalArgumentException(difference + "; to start again, omit --resume");
         }
         return part;
     }
@@ -124,19 +126,20 @@ public final class SweepFolder {
      * @throws FolderException if the file cannot be written
      */
     public void save(long done, String part) throws FolderException {
-        if (done >= earlier) {
+        if (done >= earlier()) {
             OutputFile.write(part(), OutputKind.SUMMARY, part);
         }
     }
 
     /**
-     * Writes the summary and the state of the sweep, unless it covers fewer seeds than that of an earlier command.
+     * Writes the summary and the state of the sweep, unless an earlier command covered more seeds. A failure always replaces a pass.
      *
      * @return whether they were written
      * @throws FolderException if a file cannot be written
      */
     public boolean keep(Summary summary) throws FolderException {
-        if (summary.part().done() < earlier) {
+        boolean isNewFailure = summary.verdict() == Verdict.FAIL && new Summary(earlier).verdict() != Verdict.FAIL;
+        if (summary.seeds() < earlier() && !isNewFailure) {
             return false;
         }
         try (Draft draft = Draft.begin(path, OutputKind.SUMMARY)) {

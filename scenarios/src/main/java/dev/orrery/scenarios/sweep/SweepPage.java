@@ -59,8 +59,8 @@ final class SweepPage {
         spreads();
         CoverageSection.write(page, summary);
         page.folded("origin", "Provenance");
-        page.paragraph("Orrery " + summary.plan().version() + ", scenario SHA-256 "
-                + summary.plan().sha256());
+        page.paragraph("Orrery " + summary.plan().inputs().version() + ", scenario SHA-256 "
+                + summary.plan().inputs().sha256());
         page.sectionCommand(
                 "Reproduce", command("sweep", "--seeds", summary.plan().range().toString()));
         return page.html();
@@ -73,11 +73,11 @@ final class SweepPage {
         } else {
             page.verdict(
                     summary.verdict(),
-                    passed && summary.expectsFailure()
+                    passed && summary.shown() > 0
                             ? "expected failure"
                             : summary.verdict().word());
         }
-        String success = summary.expectsFailure() ? summary.expectedFailures() : "Passed " + summary.passedSeeds();
+        String success = summary.shown() > 0 ? summary.expectedFailures() : "Passed " + summary.passedSeeds();
         String ending = summary.ending().words();
         page.headline((passed
                         ? success

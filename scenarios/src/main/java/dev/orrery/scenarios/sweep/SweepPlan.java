@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.sweep;
 
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
-import dev.orrery.scenarios.version.Version;
 import java.util.List;
 
 /**
@@ -11,8 +11,6 @@ import java.util.List;
  *
  * @param scenario the name of the scenario's folder: its own, with its folder if it is a bundled one, and that of a variant
  * @param overrides the values that were set in the scenario's file, such as {@code system.nodes=3}
- * @param sha256 the hash of the scenario's text
- * @param version the version of the program, such as {@code 0.1.0+g1a2b3c4}
  * @param expect the check that the scenario expects to fail, or {@code pass}
  * @param goals events that must occur in at least one run
  * @param seeds all seeds of the sweep
@@ -22,8 +20,7 @@ import java.util.List;
 public record SweepPlan(
         String scenario,
         List<String> overrides,
-        String sha256,
-        String version,
+        Fingerprint inputs,
         String expect,
         List<String> goals,
         SeedRange seeds,
@@ -41,8 +38,7 @@ public record SweepPlan(
         return new SweepPlan(
                 name,
                 subject.overrides().arguments(),
-                subject.sha256(),
-                Version.current().stamp(),
+                Fingerprint.of(subject),
                 subject.scenario().expectedFailure().orElse(RunOutcome.PASS),
                 subject.scenario().goals(),
                 seeds,
@@ -72,6 +68,6 @@ public record SweepPlan(
      * @param ofHowMany the number of parts
      */
     public SweepPlan part(int which, int ofHowMany) {
-        return new SweepPlan(scenario, overrides, sha256, version, expect, goals, seeds, which, ofHowMany);
+        return new SweepPlan(scenario, overrides, inputs, expect, goals, seeds, which, ofHowMany);
     }
 }

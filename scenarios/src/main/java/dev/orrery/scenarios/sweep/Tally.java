@@ -107,7 +107,7 @@ public final class Tally {
         Verdict verdict = result.outcome().verdict();
         add(new Sums(
                 verdict == Verdict.PASS ? 1 : 0,
-                Signature.fails(result, result.outcome().expect()) ? 1 : 0,
+                verdict == Verdict.FAIL && result.outcome().expected() ? 1 : 0,
                 length,
                 result.extent().virtualNanos(),
                 result.operations(),
@@ -136,7 +136,7 @@ public final class Tally {
             add(goal.name(), new Goal(goal.seen(), goal.seen() == 0 ? 0 : 1));
         }
         for (RunResult.Threshold threshold : result.thresholds()) {
-            thresholds.add(threshold, seed);
+            thresholds.add(threshold, result.details(), seed);
             if (threshold.verdict() != Verdict.INCONCLUSIVE) {
                 addExercise(threshold.name(), Objects.requireNonNullElse(threshold.notExercised(), EXERCISED));
             }

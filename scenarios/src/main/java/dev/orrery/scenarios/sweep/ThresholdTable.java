@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.scenarios.Measure.Unit;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.result.RunDetails;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.time.Durations;
@@ -40,6 +42,10 @@ final class ThresholdTable {
         /** The smallest seed with the worst value. */
         long worstSeed;
 
+        /** The smallest rounded value that is a lower bound; null if there is none. The median and the worst value may then be higher too. */
+        @Nullable
+        BigDecimal atLeastFrom;
+
         Row(String name, String limit) {
             this.name = name;
             this.limit = limit;
@@ -50,16 +56,19 @@ final class ThresholdTable {
             return values.values().stream().mapToLong(Long::longValue).sum();
         }
 
-        /** Returns the median of the rounded values as text; empty if there are none. */
-        String median() {
+        /** Returns the median of the rounded values. */
+        Measured median() {
             long left = (runs() + 1) / 2;
+            BigDecimal median = BigDecimal.ZERO;
             for (Map.Entry<BigDecimal, Long> value : values.entrySet()) {
+                median = left > 0 ? value.getKey() : median;
                 left -= value.getValue();
-                if (left <= 0) {
-                    return brief(value.getKey());
-                }
             }
-            return "";
+            return new Measured(median, atLeastFrom != null && median.compareTo(atLeastFrom) >= 0);
+        }
+
+        void addLowerBound(@Nullable BigDecimal rounded) {
+            atLeastFrom = rounded == null ? atLeastFrom : atLeastFrom == null ? rounded : rounded.min(atLeastFrom);
         }
 
         /** Returns the worst value, rounded, as text; empty if there is none. */
@@ -69,7 +78,7 @@ final class ThresholdTable {
                     : unit == Unit.NANOSECONDS ? Durations.brief(worst, limit) : brief(unit.parse(worst));
         }
 
-        private String brief(BigDecimal value) {
+        String brief(BigDecimal value) {
             return unit == Unit.NANOSECONDS ? Durations.brief(value.longValue()) : unit.text(value);
         }
 
@@ -88,13 +97,16 @@ final class ThresholdTable {
         }
     }
 
-    void add(RunResult.Threshold threshold, long seed) {
+    void add(RunResult.Threshold threshold, RunDetails details, long seed) {
         if (threshold.verdict() != Verdict.INCONCLUSIVE && threshold.notExercised() == null) {
             Row row = row(threshold.name(), threshold.limit());
             Unit unit = Unit.of(threshold.value());
-            BigDecimal value = unit.parse(threshold.value());
+            Measured measured = details.measured(threshold);
             // Percentages have few distinct values, and three digits would turn 99.99% into 100%.
-            row.add(unit == Unit.PERCENT ? value : value.round(THREE_DIGITS), 1);
+            BigDecimal rounded =
+                    unit == Unit.PERCENT ? measured.value() : measured.value().round(THREE_DIGITS);
+            row.add(rounded, 1);
+            row.addLowerBound(measured.atLeast() ? rounded : null);
             row.missed += threshold.verdict() == Verdict.FAIL ? 1 : 0;
             row.addWorst(threshold.value(), seed);
         }
@@ -108,6 +120,7 @@ final class ThresholdTable {
         Row row = row(name, other.limit);
         other.values.forEach(row::add);
         row.missed += other.missed;
+        row.addLowerBound(other.atLeastFrom);
         if (other.worst != null) {
             row.addWorst(other.worst, other.worstSeed);
         }

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.run.Subject;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,8 +75,7 @@ final class SparkEngineTest {
         SweepPlan plan = new SweepPlan(
                 subject.scenario().name(),
                 List.of(),
-                subject.sha256(),
-                "test",
+                new Fingerprint("test", subject.sha256(), Map.of()),
                 "pass",
                 subject.scenario().goals(),
                 SeedRange.parse("22"),

@@ -81,15 +81,13 @@ final class CompareCommandTest {
     @Test
     void optionWithoutAnEffectShowsNoDifference() {
         Outcome outcome = compare("--set", "description=another");
-        assertTrue(outcome.out().contains("NO DIFFERENCE FOUND  description=another, in 12 seeds\n"), outcome::out);
+        assertTrue(outcome.out().contains("  NO DIFFERENCE FOUND\n"), outcome::out);
     }
 
     @Test
-    void tooFewSeedsAreReportedBeforeTheRunAndAsTheResult() {
+    void tooFewSeedsAreTheResult() {
         Outcome outcome = compare("--set", "network.latency=2ms", "--seeds", "3");
-        assertTrue(outcome.err().startsWith("3 seeds may be too few"), outcome::err);
-        assertTrue(outcome.out().contains("TOO FEW SEEDS  network.latency=2ms, in 3 seeds\n"), outcome::out);
-        assertTrue(outcome.out().contains("note        3 seeds are too few to detect a difference"), outcome::out);
+        assertTrue(outcome.out().contains("  TOO FEW SEEDS: "), outcome::out);
     }
 
     /** The variant refuses the write of a worker that lost its lock; nothing here is random. */
@@ -107,9 +105,8 @@ final class CompareCommandTest {
                 expect: mutual-exclusion-at-resource
                 """);
         Outcome outcome = compare("--set", "system.options.fencing=true");
-        assertTrue(outcome.out().contains("BETTER  system.options.fencing=true"), outcome::out);
-        assertTrue(outcome.out().contains("\n  other       throughput -0.88%, "), outcome::out);
-        assertTrue(outcome.out().contains("all seeds gave the same run"), outcome::out);
+        assertTrue(outcome.out().contains("BETTER: mutual-exclusion-at-resource failed in 0 seeds"), outcome::out);
+        assertTrue(outcome.out().contains("all seeds gave the same"), outcome::out);
     }
 
     @Test
@@ -188,9 +185,9 @@ final class CompareCommandTest {
     @Test
     void expectedFailureIsNoFailureOfAVariant() throws IOException {
         file = write("brittle.yaml", Brittle.text("always") + "expect: unbroken\n");
-        Outcome outcome = compare("--set", "network.latency=1ms", "--seeds", "2");
+        Outcome outcome = compare("--set", "network.latency=1ms", "--seeds", "2", "-v");
         assertEquals(0, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("unbroken failed  equal  "), outcome::out);
+        assertTrue(outcome.out().matches("(?s).*unbroken failed +equal.*"), outcome::out);
     }
 
     @Test

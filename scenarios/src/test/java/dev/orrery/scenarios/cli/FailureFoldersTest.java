@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.brittle.Brittle;
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
@@ -15,6 +16,7 @@ import dev.orrery.sim.Progress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,8 +30,7 @@ final class FailureFoldersTest {
         SweepPlan plan = new SweepPlan(
                 "brittle-throw",
                 List.of(),
-                subject.sha256(),
-                "test",
+                new Fingerprint("test", subject.sha256(), Map.of()),
                 RunOutcome.PASS,
                 List.of(),
                 SeedRange.parse("2"),

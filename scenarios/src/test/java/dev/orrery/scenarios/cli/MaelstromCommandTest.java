@@ -320,7 +320,7 @@ final class MaelstromCommandTest {
         assertFalse(orrery("replay", run).out().contains("was changed"));
         // An empty custom section.
         Files.write(program, new byte[] {0, 2, 1, 'x'}, StandardOpenOption.APPEND);
-        String change = "the program " + program + " was changed after the run";
+        String change = "these inputs have changed: " + program;
         assertTrue(orrery("replay", run).out().replaceAll("\\s+", " ").contains(change));
         Outcome explained = orrery("explain", run);
         assertTrue(explained.err().contains(change), explained::toString);

@@ -105,8 +105,7 @@ final class ReplayCommandTest {
                         .replaceFirst("\"i\":100,\"t\":", "\"i\":100,\"t\":1"));
         Outcome outcome = orrery("replay", trace.toString());
         assertEquals(4, outcome.exitCode(), outcome::toString);
-        assertTrue(
-                outcome.out().contains("  note        the run was recorded by orrery 0.0.9; this is "), outcome::out);
+        assertTrue(outcome.out().contains("from version 0.0.9 to "), outcome::out);
     }
 
     @Test

@@ -46,7 +46,14 @@ final class RunCommandTest {
         assertTrue(lines.contains("PASSED  2 checks"), outcome::out);
         assertEquals("", outcome.err());
         assertEquals(
-                List.of(".orrery-files", "history.edn", "plan.yaml", "report.html", "result.json", "scenario.yaml"),
+                List.of(
+                        ".orrery-files",
+                        "classes.txt",
+                        "history.edn",
+                        "plan.yaml",
+                        "report.html",
+                        "result.json",
+                        "scenario.yaml"),
                 names(folder.resolve("runs/notebook/0x2A")));
     }
 

@@ -218,10 +218,7 @@ final class SweepCommandTest {
         write(FORGETFUL.replace("98", "97"));
         Outcome other = sweep("--seeds", "20", "--resume");
         assertEquals(2, other.exitCode());
-        assertTrue(
-                other.err()
-                        .contains("part.json: it belongs to another sweep: the scenario file of forgetful has changed"),
-                other::err);
+        assertTrue(other.err().contains("part.json: the scenario or a data file has changed"), other::err);
     }
 
     @Test

@@ -31,10 +31,16 @@ final class ComparedMetricsTest {
         return Brittle.read("{name: metrics, duration: 4s, warm-up: 500ms, " + keys + "}");
     }
 
-    private static Comparison compare(String baseline, String variant, String seeds) {
+    private static VariantResult compare(String baseline, String variant, String seeds) {
         List<Variant> variants = List.of(new Variant("a", subject(baseline)), new Variant("b", subject(variant)));
         return PairedRuns.compare(
-                new ComparisonState(variants, SeedRange.parse(seeds)), 1, Long.MAX_VALUE, Progress.NONE, () -> {});
+                        new ComparisonState(variants, SeedRange.parse(seeds)),
+                        1,
+                        Long.MAX_VALUE,
+                        Progress.NONE,
+                        () -> {})
+                .results()
+                .get(0);
     }
 
     @Test
@@ -49,13 +55,13 @@ final class ComparedMetricsTest {
                         + ", faults: [{add-node: {}, at: 2s}]",
                 lock + "leader-election, faults: [{pause: {target: {role: holder}}, at: 1s, for: 2s}]",
                 lock + "{name: scheduled-job, options: {period: 1s}}")) {
-            List<Comparison.Difference> rows = compare(keys, keys, "1").differences().stream()
+            List<Difference> rows = compare(keys, keys, "1").differences().stream()
                     .filter(row -> !row.measure().kind().isShareOfRuns())
                     .toList();
             // A limit below 0 is always missed, so that each result has a value.
             String limits = rows.stream()
-                    .map(Comparison.Difference::measure)
-                    .filter(row -> row.kind() != ComparedMeasure.Kind.OPERATION_LATENCY)
+                    .map(Difference::measure)
+                    .filter(row -> !row.measure().isLatency() || row.name().startsWith("op-"))
                     .map(row -> row.name() + ": < "
                             + row.measure().unit().text(BigDecimal.ZERO).replace("0/s", "0.0/s"))
                     .collect(Collectors.joining(", "));
@@ -65,7 +71,7 @@ final class ComparedMetricsTest {
                             RunOptions.LEAN.keepGoing(true))
                     .result();
             for (RunResult.Threshold threshold : run.thresholds()) {
-                Comparison.Difference row = named(rows, threshold.name());
+                Difference row = named(rows, threshold.name());
                 Measure measure = row.measure().measure();
                 assertEquals(
                         measure.unit().parse(threshold.value()).doubleValue(),
@@ -80,9 +86,9 @@ final class ComparedMetricsTest {
 
     @Test
     void outcomesAreJudgedByAnsweredAlone() {
-        List<Comparison.Difference> rows =
+        List<Difference> rows =
                 compare(RAFT, RAFT + ", faults: [{kill: all, at: 1s}]", "12").differences();
-        assertTrue(named(rows, "answered").isWorse(), "seeds 0 to 11");
+        assertEquals("worse", named(rows, "answered").words(), "seeds 0 to 11");
         assertEquals("more", named(rows, "failed").words(), "seeds 0 to 11");
     }
 
@@ -94,11 +100,13 @@ final class ComparedMetricsTest {
                 RAFT + ", faults: [{pause: all, at: 600ms, for: %s}, {kill: all, at: %s}]".formatted(earlier, last);
         assertEquals(
                 isCutShort,
-                named(compare(keys, keys, "1").differences(), "unavailable").isVariantCutShort(),
+                named(compare(keys, keys, "1").differences(), "unavailable")
+                        .variant()
+                        .atLeast(),
                 "seed 0");
     }
 
-    private static Comparison.Difference named(List<Comparison.Difference> rows, String name) {
+    private static Difference named(List<Difference> rows, String name) {
         return rows.stream()
                 .filter(row -> row.measure().name().equals(name))
                 .findFirst()
@@ -108,11 +116,11 @@ final class ComparedMetricsTest {
     @Test
     void givingUpSoonerIsNotFaster() {
         String keys = RAFT.replace("clients: 3", "timeout: %s") + ", faults: [{pause: all, at: 3s, for: 800ms}]";
-        List<Comparison.Difference> rows =
+        List<Difference> rows =
                 compare(keys.formatted("600ms"), keys.formatted("200ms"), "2").differences();
         assertEquals(
-                Comparison.Certainty.CUT_SHORT, named(rows, "op-latency.p99").certainty(), "seeds 0 and 1");
-        assertFalse(named(rows, "op-latency.p50").isVariantCutShort(), "seeds 0 and 1");
-        assertFalse(named(rows, "op-latency.p99").isBaselineCutShort(), "seeds 0 and 1");
+                Difference.Certainty.CUT_SHORT, named(rows, "op-latency.p99").certainty(), "seeds 0 and 1");
+        assertFalse(named(rows, "op-latency.p50").variant().atLeast(), "seeds 0 and 1");
+        assertTrue(named(rows, "op-latency.p99").baseline().atLeast(), "seeds 0 and 1");
     }
 }

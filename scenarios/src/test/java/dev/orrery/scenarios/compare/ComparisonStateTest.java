@@ -43,7 +43,9 @@ class ComparisonStateTest {
         assertEquals(3, interrupted.done());
 
         ComparisonState resumed = ComparisonState.read(interrupted.text(), begun);
-        assertEquals(run(begun, Progress.NONE), run(resumed, Progress.NONE));
+        Comparison whole = run(begun, Progress.NONE);
+        Comparison continued = run(resumed, Progress.NONE);
+        assertEquals(List.of(whole.results(), whole.plots()), List.of(continued.results(), continued.plots()));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.compare;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.random.RandomStream;
@@ -86,13 +85,5 @@ final class PairedDifferenceTest {
         PairedDifference difference =
                 PairedDifference.of(new double[] {1, 1, 1, 1, 1, 900}, new double[] {1, 1, 1, 1, 1, 1}, "test");
         assertTrue(difference.relative().low() >= -1 && difference.relative().low() < -0.9, difference::toString);
-    }
-
-    @Test
-    void seedsWithoutAFigureAreLeftOut() {
-        PairedDifference difference =
-                PairedDifference.of(new double[] {1, Double.NaN, 3}, new double[] {1, 9, Double.NaN}, "test");
-        assertEquals(1, difference.seeds());
-        assertFalse(difference.differs());
     }
 }

@@ -40,7 +40,7 @@ final class FirstReleaseFilesTest {
     void traceOfTheFirstReleaseIsReplayed() {
         for (String run : List.of("runs/small/0x1", BUG)) {
             Outcome replay = files.run("replay", run);
-            assertTrue(replay.out().contains("recorded by orrery 0.1.0+gf484743"), replay::toString);
+            assertTrue(replay.out().contains("from version 0.1.0+gf484743"), replay::toString);
         }
     }
 
@@ -85,6 +85,6 @@ final class FirstReleaseFilesTest {
     void interruptedSweepOfAnotherVersionIsNotResumed() {
         Outcome resumed = files.run("sweep", "small.yaml", "--seeds", "40", "--out", "cut", "--resume");
         assertEquals(2, resumed.exitCode(), resumed::toString);
-        assertTrue(resumed.err().contains("version 0.1.0+gf484743 and version "), resumed::toString);
+        assertTrue(resumed.err().contains("version 0.1.0+gf484743 to "), resumed::toString);
     }
 }

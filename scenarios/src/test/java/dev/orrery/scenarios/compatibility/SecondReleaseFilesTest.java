@@ -45,7 +45,7 @@ final class SecondReleaseFilesTest {
     @Test
     void replayedTraceOfAFileSystemNamesItsVersion() {
         Outcome replay = files.run("replay", "runs/files/0x1");
-        assertTrue(replay.out().contains("recorded by orrery 0.1.0+g371baab"), replay::toString);
+        assertTrue(replay.out().contains("from version 0.1.0+g371baab"), replay::toString);
     }
 
     @Test

@@ -68,7 +68,7 @@ final class ThirdReleaseFilesTest {
     /** A seed gives a different variation since 0.3.0. */
     @Test
     void replayOfAVariationReportsBothVersions() {
-        assertShows("recorded by orrery 0.2.0", files.run("replay", "runs/hunted/0x1"));
+        assertShows("from version 0.2.0", files.run("replay", "runs/hunted/0x1"));
     }
 
     @ParameterizedTest

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -35,6 +36,7 @@ import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -198,8 +200,7 @@ final class GeneratedScenariosTest {
         SweepPlan plan = new SweepPlan(
                 "generated",
                 List.of(),
-                "",
-                "",
+                new Fingerprint("", "", Map.of()),
                 "pass",
                 List.of(),
                 new SeedRange(generated.seed(), generated.seed()),

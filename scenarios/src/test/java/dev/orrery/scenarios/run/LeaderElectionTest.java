@@ -11,8 +11,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.compare.Comparison;
 import dev.orrery.scenarios.compare.ComparisonState;
+import dev.orrery.scenarios.compare.Difference;
 import dev.orrery.scenarios.compare.PairedRuns;
 import dev.orrery.scenarios.compare.Variant;
+import dev.orrery.scenarios.compare.VariantResult;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.ResultDocument;
@@ -173,7 +175,7 @@ final class LeaderElectionTest {
                 + "}\nnetwork: {latency: 1ms..5ms}\nduration: 15s\nworkload: {name: leader-election}\n" + KILL;
         List<Variant> variants =
                 List.of(new Variant("short", subject(text)), new Variant("long", subject(text.replace("3s", "6s"))));
-        Comparison.Result result = PairedRuns.compare(
+        VariantResult result = PairedRuns.compare(
                         new ComparisonState(variants, SeedRange.parse("12")),
                         1,
                         Long.MAX_VALUE,
@@ -181,8 +183,9 @@ final class LeaderElectionTest {
                         () -> {})
                 .results()
                 .get(0);
-        assertTrue(
-                result.worse().stream().anyMatch(each -> each.measure().name().equals("takeover")));
+        assertTrue(result.differences().stream()
+                .filter(row -> row.words().equals("worse"))
+                .anyMatch(each -> each.measure().name().equals("takeover")));
     }
 
     @ParameterizedTest
@@ -198,10 +201,10 @@ final class LeaderElectionTest {
         Comparison comparison = PairedRuns.compare(state, 1, Long.MAX_VALUE, Progress.NONE, () -> {});
         assertEquals(
                 List.of(metric, metric),
-                comparison.differences().stream()
+                comparison.results().get(0).differences().stream()
                         .filter(each -> List.of("takeover", "unavailable")
                                 .contains(each.measure().name()))
-                        .map(Comparison.Difference::words)
+                        .map(Difference::words)
                         .toList());
         assertEquals(isInconclusive, comparison.results().get(0).words().equals("inconclusive"));
         assertEquals(state.text(), ComparisonState.read(state.text(), state).text());

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.compare.Comparison;
 import dev.orrery.scenarios.compare.ComparisonState;
 import dev.orrery.scenarios.compare.PairedRuns;
 import dev.orrery.scenarios.compare.Variant;
+import dev.orrery.scenarios.compare.VariantResult;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
@@ -214,7 +214,7 @@ final class LoadBalanceTest {
         List<Variant> variants = List.of(
                 new Variant("many", subject(dynamo(160, "").replace("2s", "500ms"))),
                 new Variant("one", subject(dynamo(1, "").replace("2s", "500ms"))));
-        Comparison.Result result = PairedRuns.compare(
+        VariantResult result = PairedRuns.compare(
                         new ComparisonState(variants, SeedRange.parse("12")),
                         1,
                         Long.MAX_VALUE,
@@ -224,7 +224,8 @@ final class LoadBalanceTest {
                 .get(0);
         assertEquals(
                 List.of("balance.ownership", "balance.keys", "balance.requests"),
-                result.worse().stream()
+                result.differences().stream()
+                        .filter(row -> row.words().equals("worse"))
                         .map(difference -> difference.measure().name())
                         .filter(name -> name.startsWith("balance"))
                         .toList());

@@ -63,7 +63,7 @@ final class MergeTest {
     void partsOfDifferentSweepsAreRefused() throws FolderException {
         Part other = Sweeps.sweep(Sweeps.CAREFUL, SEEDS, 1);
         assertEquals(
-                "these are parts of different sweeps: the scenario file of forgetful has changed",
+                "these are parts of different sweeps: the scenario or a data file has changed",
                 wrong(part(1, 2), other));
         Part more = Sweeps.sweep(Sweeps.FORGETFUL, "10", 1);
         assertEquals(

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.sweep;
 
+import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.RunOutcome;
@@ -11,6 +12,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** Short scenarios for tests of sweeps, and methods to run them. */
@@ -52,8 +54,7 @@ final class Sweeps {
         return new SweepPlan(
                 subject.scenario().name(),
                 List.of(),
-                subject.sha256(),
-                "test",
+                new Fingerprint("test", subject.sha256(), Map.of()),
                 subject.scenario().expectedFailure().orElse(RunOutcome.PASS),
                 subject.scenario().goals(),
                 SeedRange.parse(seeds),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.result.RunDetails;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
@@ -79,14 +80,14 @@ final class TallyTest {
         for (int seed = 0; seed < 101; seed++) {
             ThresholdTable half = seed % 2 == 0 ? even : odd;
             Verdict latency = seed < 50 ? Verdict.PASS : Verdict.FAIL;
-            half.add(new Threshold("op-latency.p99", "< 50ms", seed + "ms", latency), seed);
-            half.add(new Threshold("throughput", "> 10/s", 100 + seed + "/s", Verdict.PASS), seed);
+            half.add(new Threshold("op-latency.p99", "< 50ms", seed + "ms", latency), RunDetails.NONE, seed);
+            half.add(new Threshold("throughput", "> 10/s", 100 + seed + "/s", Verdict.PASS), RunDetails.NONE, seed);
         }
         odd.add(even);
         ThresholdTable.Row latency = odd.row("op-latency.p99", "< 50ms");
         assertEquals(101, latency.runs());
         assertEquals(51, latency.missed);
-        assertEquals("50ms", latency.median());
+        assertEquals("50ms", latency.median().text());
         assertEquals("100ms", latency.worstText());
         assertEquals(100, latency.worstSeed);
         assertEquals("100/s", odd.row("throughput", "> 10/s").worstText(), "the lowest throughput is the worst");

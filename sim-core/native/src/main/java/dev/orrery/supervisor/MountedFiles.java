@@ -21,8 +21,12 @@ final class MountedFiles {
     /** The list of the files that Orrery wrote in a directory. Each line ends with a tab and a name. */
     private static final String MANIFEST = ".orrery-files";
 
-    /** The start of the text file that points to the newest run where links cannot be created. */
-    private static final String POINTER = "orrery-latest: ";
+    /** The files that Orrery writes without a manifest: the pointer to the newest run, the state for {@code --resume}, and JUnit reports. */
+    private static final Pattern SINGLE_FILE = Pattern.compile("latest|part.*\\.json|.*\\.xml");
+
+    private static final Pattern HEADER =
+            Pattern.compile("orrery-latest: |\\{\\s*\"format\": ?\"orrery-|<\\?xml.*\\R<testsuite name=\"orrery ");
+    private static final int HEADER_BYTES = 80;
 
     private static final Pattern BOOKKEEPING = Pattern.compile("\\.orrery-.*|\\..+\\.draft-\\d+-\\d+");
     private static final String GIT = ".git";
@@ -62,17 +66,18 @@ final class MountedFiles {
         if (Files.isSymbolicLink(entry)) {
             return name.equals("latest") && (Files.notExists(entry) || Files.exists(entry.resolve(MANIFEST)));
         }
-        if (name.equals("latest") && Files.isRegularFile(entry)) {
-            return isPointer(entry);
+        if (SINGLE_FILE.matcher(name).matches() && Files.isRegularFile(entry)) {
+            return hasHeader(entry);
         }
         List<Path> inner = entries(entry);
         String own = inner.isEmpty() ? "" : manifest(entry);
         return !inner.isEmpty() && inner.stream().allMatch(each -> isOutput(each, own));
     }
 
-    private static boolean isPointer(Path file) {
+    private static boolean hasHeader(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return POINTER.equals(new String(in.readNBytes(POINTER.length()), StandardCharsets.UTF_8));
+            return HEADER.matcher(new String(in.readNBytes(HEADER_BYTES), StandardCharsets.UTF_8))
+                    .lookingAt();
         } catch (IOException unreadable) {
             return false;
         }

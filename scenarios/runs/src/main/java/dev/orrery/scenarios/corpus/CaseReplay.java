@@ -76,7 +76,10 @@ public record CaseReplay(
             Scenario whole = Neighbours.withReleases(subject.scenario());
             run = Runs.run(Subject.of(whole, subject.text()), saved.seed(), options);
         }
-        Optional<Signature> signature = Signature.of(run.result());
+        Optional<Signature> signature = Signature.all(run.result())
+                .filter(each -> each.check().equals(saved.signature().check())
+                        || !subject.scenario().expectedFailure().equals(Optional.of(each.check())))
+                .findFirst();
         if (signature.isEmpty()) {
             Catalog catalog = Catalog.of(subject.scenario());
             SimilarRuns.Runner runner = (text, seed) -> {
@@ -87,7 +90,7 @@ public record CaseReplay(
                         : Runs.run(Subject.of(similar, text), seed, RunOptions.LEAN.progress(cancelling));
             };
             return ofPassed(subject, run, new SimilarRuns(saved.signature().check(), similarRuns, runner, progress));
-        } else if (!isSame(signature.get(), saved)) {
+        } else if (Signature.all(run.result()).noneMatch(each -> isSame(each, saved))) {
             return new CaseReplay(Outcome.FAILS_DIFFERENTLY, "a different failure: " + signature.get(), null);
         } else if (Codec.hexadecimal(run.result().extent().digest()).equals(saved.digest())) {
             return new CaseReplay(Outcome.STILL_FAILS, "", null);

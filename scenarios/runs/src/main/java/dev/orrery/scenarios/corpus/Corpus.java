@@ -104,9 +104,9 @@ public final class Corpus {
         return subject != null
                 && saved.signature().check().equals(signature.check())
                 && !saved.version().equals(Version.current().stamp())
-                && Signature.of(Runs.run(subject, saved.seed(), RunOptions.LEAN).result())
-                        .filter(signature::equals)
-                        .isPresent();
+                && Signature.all(
+                                Runs.run(subject, saved.seed(), RunOptions.LEAN).result())
+                        .anyMatch(signature::equals);
     }
 
     /** Returns whether a file has the name of a scenario. */

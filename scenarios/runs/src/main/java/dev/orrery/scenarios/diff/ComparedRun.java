@@ -4,6 +4,7 @@ import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -37,7 +38,7 @@ public record ComparedRun(
         String version) {
 
     /** The median and the 99th percentile of a latency, in nanoseconds. */
-    public record Latency(long p50, long p99) {}
+    public record Latency(Measured p50, Measured p99) {}
 
     /**
      * Reads a run from a folder with a result and a trace.
@@ -120,11 +121,20 @@ public record ComparedRun(
         result.thresholds()
                 .forEach(threshold -> checks.put(
                         threshold.name() + " " + threshold.limit(),
-                        threshold.verdict().word() + ": " + threshold.value()));
+                        threshold.verdict().word() + ": "
+                                + (threshold.verdict() == Verdict.INCONCLUSIVE
+                                        ? threshold.value()
+                                        : result.details().measured(threshold).marked(threshold.value()))));
         Map<String, String> faults = new LinkedHashMap<>();
         result.plan().steps().forEach(fault -> faults.put(fault.id(), fault.what()));
         Map<String, Latency> latency = new LinkedHashMap<>();
-        result.requests().latency().forEach(each -> latency.put(each.f(), new Latency(each.p50(), each.p99())));
+        result.requests()
+                .latency()
+                .forEach(each -> latency.put(
+                        each.f(),
+                        new Latency(
+                                result.impact().latency(each.f(), each.p50()),
+                                result.impact().latency(each.f(), each.p99()))));
         return new ComparedRun(
                 checks, verdicts, faults, latency, events, result.source().version());
     }

@@ -6,6 +6,7 @@ import dev.orrery.scenarios.diff.RunDifference.Pair;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.document.ReleasedNames;
+import dev.orrery.scenarios.result.Measured;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** The JSON form of the differences between two runs. */
 public final class DifferenceJson {
 
-    private static final Codec<Latency> LATENCY = Codec.object(keys ->
-            new Latency(keys.key("p50", Latency::p50, Codec.NUMBER), keys.key("p99", Latency::p99, Codec.NUMBER)));
+    private static final Codec<Measured> NANOS = Codec.NUMBER.as(Measured::nanos, nanos -> new Measured(nanos, false));
+    private static final Codec<Latency> LATENCY = Codec.object(
+            keys -> new Latency(keys.key("p50", Latency::p50, NANOS), keys.key("p99", Latency::p99, NANOS)));
 
     private DifferenceJson() {}
 

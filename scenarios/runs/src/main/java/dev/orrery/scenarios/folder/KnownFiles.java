@@ -24,7 +24,8 @@ final class KnownFiles {
             RunFolder.PROGRAM_HASH,
             RunFolder.TRACE,
             RunFolder.REPORT,
-            MountChecksums.FILE);
+            Fingerprint.MOUNTS,
+            Fingerprint.CLASSES);
 
     /** The names of the charts, except a system's own charts, which the run's result lists. */
     private static final String CHARTS = "timeline|throughput|latency|quantiles|zones|percentiles|distribution|messages"

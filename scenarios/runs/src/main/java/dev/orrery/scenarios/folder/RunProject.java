@@ -14,7 +14,7 @@ public final class RunProject {
      * path may lead from there to the project, as in a repository with several projects. Without a match, the recorded path stays.
      */
     public static Path find(Path run, Path recorded) throws IOException {
-        List<String> files = MountChecksums.recorded(run).keySet().stream()
+        List<String> files = Fingerprint.readList(run.resolve(Fingerprint.MOUNTS)).keySet().stream()
                 .filter(file -> !file.startsWith(".."))
                 .toList();
         if (files.isEmpty()) {

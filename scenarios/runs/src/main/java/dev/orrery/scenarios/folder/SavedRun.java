@@ -86,7 +86,7 @@ public record SavedRun(
             RunFolder folder, Subject subject, ResultDocument document, History history, List<NodeLog.Line> log)
             throws FolderException {
         folder.write(RunFolder.SCENARIO, out -> out.write(subject.text()));
-        ProgramHash.save(folder, subject.scenario());
+        Fingerprint.save(folder, subject.scenario());
         folder.write(RunFolder.HISTORY, out -> EdnWriter.write(history, out));
         folder.write(RunFolder.RESULT, out -> ResultJson.DOCUMENT.write(document, out));
         List<String> notices = new ArrayList<>(document.result().notices());

@@ -38,9 +38,4 @@ public record HuntScope(List<String> set, List<String> fixed, List<String> skipp
         scenario.thresholds().forEach(threshold -> skipped.add(threshold.label()));
         return new HuntScope(set, fixed.stream().distinct().toList(), skipped);
     }
-
-    /** Returns whether enough variations tested something for a hunt to pass: at least a third. Its own faults can block every request of a run. */
-    public static boolean isEnough(long tested, long variations) {
-        return 3 * tested >= variations;
-    }
 }

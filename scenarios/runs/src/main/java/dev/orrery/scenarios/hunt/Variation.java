@@ -161,7 +161,11 @@ public final class Variation {
             }
             ScenarioReader.Reading reading = read(drawn);
             // A system that relies on clocks may fail if they are worse than it assumes.
-            return exceedsClockBound(reading) && !exceedsClockBound(read(written)) ? null : reading.scenario();
+            return Stream.of(ProblemCode.CLOCKS_EXCEED_BOUND, ProblemCode.CUTS_OFF_NO_NODE)
+                            .anyMatch(
+                                    code -> reading.has(code) && !read(written).has(code))
+                    ? null
+                    : reading.scenario();
         } catch (IllegalArgumentException refused) {
             return null;
         }
@@ -206,10 +210,6 @@ public final class Variation {
 
     private static ScenarioReader.Reading read(Scenario scenario) {
         return ScenarioReader.read("variation", ScenarioWriter.write(scenario), Overrides.NONE, Catalog.of(scenario));
-    }
-
-    private static boolean exceedsClockBound(ScenarioReader.Reading reading) {
-        return reading.warnings().stream().anyMatch(warning -> warning.code() == ProblemCode.CLOCKS_EXCEED_BOUND);
     }
 
     /** Changes half of the options that the scenario leaves open or, in a third of the variations, nearly all of them together. */

@@ -55,7 +55,6 @@ public enum ProblemCode {
     EXCLUDE_EACH_OTHER(42, "mutually exclusive keys"),
     NEEDS_ANOTHER_KEY(43, "a key that requires another key, or has no effect"),
     TOO_LATE(44, "after the end of the run"),
-    CUTS_OFF_NO_NODE(45, "a partition that has no effect"),
     EXPECT_NO_CHECK(46, "the check that is expected to fail does not run"),
     NOT_A_THRESHOLD(47, "not a threshold"),
     WRONG_OPTION(48, "an invalid option value"),
@@ -85,7 +84,8 @@ public enum ProblemCode {
     IGNORED_KEY(17, "a key that has no effect", true),
     NEVER_APPLIES(18, "a check or a metric that can never apply", true),
     FAULT_IN_WARM_UP(19, "a fault that starts during the warm-up", true),
-    NEEDS_STABLE_STORAGE(20, "a wiped disk in a system that assumes stable storage", true);
+    NEEDS_STABLE_STORAGE(20, "a wiped disk in a system that assumes stable storage", true),
+    CUTS_OFF_NO_NODE(21, "a partition that has no effect", true);
 
     private final int number;
     private final String title;
@@ -123,10 +123,10 @@ public enum ProblemCode {
         return explanation.replaceAll("(?<!\n)\n(?!\n)", " ");
     }
 
-    /** Returns the code with that id, in upper or lower case; empty if there is none. */
+    /** Returns the code with that id, in upper or lower case; empty if there is none. W021 was S045 before 0.6.0. */
     public static Optional<ProblemCode> of(String id) {
         return Arrays.stream(values())
-                .filter(code -> code.id().equalsIgnoreCase(id))
+                .filter(code -> code.id().equalsIgnoreCase(id.equalsIgnoreCase("S045") ? "W021" : id))
                 .findFirst();
     }
 

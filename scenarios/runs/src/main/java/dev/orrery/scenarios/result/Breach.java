@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.result;
 
-import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,15 +15,25 @@ public record Breach(boolean isCheck, String name, String title, String detail) 
     public static List<Breach> in(RunResult result) {
         Stream<Breach> checks = result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.FAIL)
-                .map(check -> new Breach(true, check.name(), check.name() + " failed", check.brief()));
+                .map(check -> new Breach(true, check.name(), title(check.name()), check.brief()));
         Stream<Breach> thresholds = result.thresholds().stream()
                 .filter(threshold -> threshold.verdict() == Verdict.FAIL)
-                .map(Breach::of);
+                .map(missed -> of(missed, result));
         return Stream.concat(checks, thresholds).toList();
     }
 
-    private static Breach of(RunResult.Threshold missed) {
-        String detail = Durations.brief(missed.value(), missed.limit()) + ", not " + missed.limit();
-        return new Breach(false, missed.name(), missed.name() + " " + missed.limit() + " missed", detail);
+    private static Breach of(RunResult.Threshold missed, RunResult result) {
+        String detail = result.details().valueOf(missed) + ", not " + missed.limit();
+        return new Breach(false, missed.name(), title(missed), detail);
+    }
+
+    /** Returns the title that a check has if it fails. */
+    public static String title(String check) {
+        return check + " failed";
+    }
+
+    /** Returns the title that a threshold has if it is missed. */
+    public static String title(RunResult.Threshold threshold) {
+        return threshold.name() + " " + threshold.limit() + " missed";
     }
 }

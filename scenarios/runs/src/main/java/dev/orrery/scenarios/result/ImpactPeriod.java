@@ -28,18 +28,11 @@ public record ImpactPeriod(
         @Nullable Long until,
         boolean effective,
         RequestCounts requests,
-        @Nullable Time p99,
-        @Nullable Time outage,
-        @Nullable Time recoveredAfter,
+        @Nullable Measured p99,
+        @Nullable Measured outage,
+        @Nullable Measured recoveredAfter,
         Map<String, RequestCounts> parts,
-        Map<String, Time> zoneOutages) {
-    /** A measured duration, which is a lower bound if a timeout, another fault or the end of the run cut it short. */
-    public record Time(long nanos, boolean atLeast) {
-        /** Returns the rounded duration, such as {@code 507ms} or {@code >=1s}. */
-        public String text() {
-            return (atLeast ? ">=" : "") + Durations.brief(nanos);
-        }
-    }
+        Map<String, Measured> zoneOutages) {
 
     /** Returns the number of requests that did not succeed in time. */
     public long missed() {

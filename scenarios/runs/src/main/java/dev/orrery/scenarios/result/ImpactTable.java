@@ -2,7 +2,6 @@ package dev.orrery.scenarios.result;
 
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.result.ImpactPeriod.Time;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,11 +15,13 @@ import org.jspecify.annotations.Nullable;
  * @param operation the operation whose latency the periods show: {@value LatencyFigures#ALL}, or the acquisition of a lock
  * @param periods the time without a fault, and then the faults by start time; empty if the run has no requests
  * @param atLeastFrom by operation, the shortest latency in nanoseconds that a timeout or the end of the run cut short
+ * @param openOutages the lengths in nanoseconds of the outages whose start or end no client saw
  */
 @API(status = API.Status.INTERNAL)
-public record ImpactTable(String operation, List<ImpactPeriod> periods, Map<String, Long> atLeastFrom) {
+public record ImpactTable(
+        String operation, List<ImpactPeriod> periods, Map<String, Long> atLeastFrom, List<Long> openOutages) {
     /** The table of a result that did not record the impact. */
-    public static final ImpactTable NONE = new ImpactTable(LatencyFigures.ALL, List.of(), Map.of());
+    public static final ImpactTable NONE = new ImpactTable(LatencyFigures.ALL, List.of(), Map.of(), List.of());
 
     /** Returns the periods with faults, ordered by missed requests, then by outage, and then by latency. */
     public List<ImpactPeriod> worstFirst() {
@@ -42,12 +43,17 @@ public record ImpactTable(String operation, List<ImpactPeriod> periods, Map<Stri
     }
 
     /** Returns a latency percentile of an operation, marked as a lower bound if it depends on a request that was cut short. */
-    public Time latency(String name, long nanos) {
-        return new Time(
+    public Measured latency(String name, long nanos) {
+        return new Measured(
                 nanos,
                 nanos
                         >= atLeastFrom.getOrDefault(
                                 name.equals(Threshold.ALL_OPERATIONS) ? LatencyFigures.ALL : name, Long.MAX_VALUE));
+    }
+
+    /** Returns the length of an outage, marked as a lower bound if it may have lasted longer. */
+    public Measured outage(long nanos) {
+        return new Measured(nanos, openOutages.contains(nanos));
     }
 
     /** Returns the text of the time without a fault and of the worst periods. The rows of zones and operations are indented. */
@@ -91,11 +97,11 @@ public record ImpactTable(String operation, List<ImpactPeriod> periods, Map<Stri
         return operation.equals(LatencyFigures.ALL) ? statistic : operation + " " + statistic;
     }
 
-    private static long nanos(@Nullable Time time) {
+    private static long nanos(@Nullable Measured time) {
         return time == null ? 0 : time.nanos();
     }
 
-    private static String text(@Nullable Time time) {
+    private static String text(@Nullable Measured time) {
         return time == null || time.nanos() == 0 ? "-" : time.text();
     }
 }

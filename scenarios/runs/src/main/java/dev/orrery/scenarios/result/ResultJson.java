@@ -18,7 +18,6 @@ import dev.orrery.scenarios.document.ReleasedNames;
 import dev.orrery.scenarios.result.CapacityFigures.HotKey;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
-import dev.orrery.scenarios.result.ImpactPeriod.Time;
 import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
 import dev.orrery.scenarios.result.MetricFigures.GaugeFigure;
 import dev.orrery.scenarios.result.MetricFigures.HistogramFigure;
@@ -193,19 +192,21 @@ public final class ResultJson {
                         RunDetails::switchedOff,
                         list(ReleasedNames.CHECKS.codec()),
                         missing.switchedOff()),
-                keys.key("notGuaranteed", RunDetails::notGuaranteed, map(TEXT), missing.notGuaranteed()));
+                keys.key("notGuaranteed", RunDetails::notGuaranteed, map(TEXT), missing.notGuaranteed()),
+                keys.optional("lowerBounds", RunDetails::lowerBounds, TEXTS));
     }
 
     private static ImpactTable impact(Keys<ImpactTable> keys) {
         return new ImpactTable(
                 keys.key("operation", ImpactTable::operation, TEXT),
                 keys.key("periods", ImpactTable::periods, list(object(ResultJson::period))),
-                keys.key("atLeastFrom", ImpactTable::atLeastFrom, map(NUMBER)));
+                keys.key("atLeastFrom", ImpactTable::atLeastFrom, map(NUMBER)),
+                keys.key("openOutages", ImpactTable::openOutages, list(NUMBER), List.of()));
     }
 
     private static ImpactPeriod period(Keys<ImpactPeriod> keys) {
-        Codec<Time> time = object(
-                each -> new Time(each.key("nanos", Time::nanos, NUMBER), each.key("atLeast", Time::atLeast, FLAG)));
+        Codec<Measured> time = object(each ->
+                new Measured(each.key("nanos", Measured::nanos, NUMBER), each.key("atLeast", Measured::atLeast, FLAG)));
         return new ImpactPeriod(
                 keys.key("faults", ImpactPeriod::faults, TEXTS),
                 keys.key("kinds", ImpactPeriod::kinds, TEXTS),

@@ -1,8 +1,13 @@
 package dev.orrery.scenarios.result;
 
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
+import dev.orrery.sim.time.Durations;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a {@link RunResult} that are newer than its released components.
@@ -10,11 +15,34 @@ import org.apiguardian.api.API;
  * @param overlaps the longest overlap of leaders, and the longest overlap of lock holders
  * @param switchedOff the checks that were not exercised because their feature is switched off, unless the scenario names them
  * @param notGuaranteed the checks that only counted violations because the system's options allow them, each with the reason
+ * @param lowerBounds the thresholds whose values are lower bounds; null before 0.6.0, which recorded this only for latencies
  */
 @API(status = API.Status.INTERNAL)
 public record RunDetails(
-        ImpactTable impact, List<Overlap> overlaps, List<String> switchedOff, Map<String, String> notGuaranteed) {
-    static final RunDetails NONE = new RunDetails(ImpactTable.NONE, List.of(), List.of(), Map.of());
+        ImpactTable impact,
+        List<Overlap> overlaps,
+        List<String> switchedOff,
+        Map<String, String> notGuaranteed,
+        @Nullable List<String> lowerBounds) {
+    /** The details of a result that recorded none. */
+    public static final RunDetails NONE = new RunDetails(ImpactTable.NONE, List.of(), List.of(), Map.of(), null);
+
+    /** Returns the value of a threshold that was met or missed. */
+    public Measured measured(RunResult.Threshold threshold) {
+        BigDecimal value = Measure.Unit.of(threshold.value()).parse(threshold.value());
+        if (lowerBounds == null
+                && Metric.measureOf(threshold.name()).filter(Measure::isLatency).isPresent()) {
+            return impact.latency(Metric.operationIn(threshold.name()), value.longValue());
+        }
+        return new Measured(value, lowerBounds != null && lowerBounds.contains(threshold.name()));
+    }
+
+    /** Returns a threshold's rounded value, or the reason why it is inconclusive. */
+    public String valueOf(RunResult.Threshold threshold) {
+        boolean isBound = threshold.verdict() != Verdict.INCONCLUSIVE
+                && measured(threshold).atLeast();
+        return (isBound ? "at least " : "") + Durations.brief(threshold.value(), threshold.limit());
+    }
 
     /** A time in which several nodes had an exclusive role. */
     @API(status = API.Status.INTERNAL)

@@ -76,6 +76,18 @@ public record RunOutcome(Verdict verdict, String expect, boolean expected, Strin
         return expectingFailure(verdict, expect, interrupted, failed, unknown, doubt);
     }
 
+    /** Returns the verdict of the command that ran the scenario. An expected failure passes, and its absence fails. */
+    @API(status = INTERNAL)
+    public Verdict againstExpectation() {
+        return expected ? Verdict.PASS : verdict == Verdict.INCONCLUSIVE ? verdict : Verdict.FAIL;
+    }
+
+    /** Returns the verdict as one of several seeds. An expected failure passes, but need not occur in every seed. */
+    @API(status = INTERNAL)
+    public Verdict amongSeeds() {
+        return expected ? Verdict.PASS : verdict;
+    }
+
     /** Tells checks from thresholds, since the share of failed operations, for example, is called "failed". */
     private static String failure(List<String> failed, List<Threshold> thresholds) {
         List<String> limits = thresholds.stream()

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The signature by which failures are grouped and shrunk: the failed check and the shape of its message, without places
@@ -27,23 +28,23 @@ public record Signature(String check, String shape) implements Comparable<Signat
 
     private static final String NOT = "not ";
 
-    /**
-     * Returns the signature of a failed run: that of the check that the scenario expects to fail, if it did; otherwise of
-     * the check that was violated by the earliest event; otherwise of the first check that failed at no single event;
-     * otherwise of the first missed threshold.
-     *
-     * @return empty if nothing failed
-     */
+    /** Returns the signature of a failed run, which is the first of {@link #all}; empty if nothing failed. */
     public static Optional<Signature> of(RunResult result) {
-        List<CheckVerdict> failed = result.checks().stream()
+        return all(result).findFirst();
+    }
+
+    /** Returns the failed checks in the order of their events, then the missed thresholds, and last the expected failure. */
+    public static Stream<Signature> all(RunResult result) {
+        Stream<Signature> checks = result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.FAIL)
-                .toList();
-        return failed.stream()
-                .filter(check -> check.name().equals(result.outcome().expect()))
-                .findFirst()
-                .or(() -> failed.stream().min(Comparator.comparingLong(Signature::event)))
-                .map(check -> of(check, result.system()))
-                .or(() -> missed(result.thresholds()));
+                .sorted(Comparator.comparingLong(Signature::event))
+                .map(check -> of(check, result.system()));
+        Stream<Signature> thresholds = result.thresholds().stream()
+                .filter(threshold -> threshold.verdict() == Verdict.FAIL)
+                .map(threshold -> new Signature(threshold.name(), NOT + threshold.limit()));
+        return Stream.concat(checks, thresholds)
+                .sorted(Comparator.comparing(
+                        each -> each.check.equals(result.outcome().expect())));
     }
 
     /** Returns whether a run failed the check or missed the threshold with this name. */
@@ -102,13 +103,6 @@ public record Signature(String check, String shape) implements Comparable<Signat
 
     private static long event(CheckVerdict check) {
         return check.event() == null ? Long.MAX_VALUE : check.event();
-    }
-
-    private static Optional<Signature> missed(List<Threshold> thresholds) {
-        return thresholds.stream()
-                .filter(threshold -> threshold.verdict() == Verdict.FAIL)
-                .findFirst()
-                .map(threshold -> new Signature(threshold.name(), NOT + threshold.limit()));
     }
 
     /** Returns the shape for readers: {@code misses the limit < 100ms}. Saved cases have the shape {@code not < 100ms}. */

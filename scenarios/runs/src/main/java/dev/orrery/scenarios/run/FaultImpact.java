@@ -2,9 +2,9 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.ImpactPeriod;
-import dev.orrery.scenarios.result.ImpactPeriod.Time;
 import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.scenarios.result.ZoneFigures;
@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ final class FaultImpact {
     private final RequestMetrics metrics;
     private final String operation;
     private final List<Request> byDueTime;
+    private final Set<Long> openOutages = new TreeSet<>();
 
     /** The wait that was unusually long before the first fault. A long fault raises the median of the whole run. */
     private long slowBeforeFaults = Long.MAX_VALUE;
@@ -59,7 +61,7 @@ final class FaultImpact {
     private static final class Period {
         final List<ExecutedFault> faults = new ArrayList<>();
         final List<Request> requests = new ArrayList<>();
-        final Map<String, Time> zoneOutages = new TreeMap<>();
+        final Map<String, Measured> zoneOutages = new TreeMap<>();
         long from;
         long until;
 
@@ -67,10 +69,10 @@ final class FaultImpact {
         long reach;
 
         @Nullable
-        Time recovery;
+        Measured recovery;
 
         @Nullable
-        Time longestOutage;
+        Measured longestOutage;
 
         Period add(ExecutedFault fault) {
             faults.add(fault);
@@ -80,10 +82,10 @@ final class FaultImpact {
             return this;
         }
 
-        void add(Outage outage) {
-            longestOutage = longer(longestOutage, outage);
+        void add(Outage outage, Measured length) {
+            longestOutage = longer(longestOutage, length);
             if (recovery != null && outage.to() - from > recovery.nanos()) {
-                recovery = new Time(outage.to() - from, recovery.atLeast() || !outage.answered());
+                recovery = new Measured(outage.to() - from, recovery.atLeast() || !outage.answered());
             }
         }
 
@@ -98,9 +100,7 @@ final class FaultImpact {
         this.metrics = metrics;
         byDueTime = new ArrayList<>(metrics.ledger().all());
         byDueTime.sort(Comparator.comparingLong(Request::dueAt));
-        String first =
-                byDueTime.isEmpty() ? LatencyFigures.ALL : byDueTime.get(0).name();
-        operation = metrics.lockStep(first) == null ? LatencyFigures.ALL : first;
+        operation = metrics.mainOperation();
     }
 
     ImpactTable table() {
@@ -127,12 +127,14 @@ final class FaultImpact {
         }
         Period rest = assignRequests(periods);
         metrics.noticeableOutages()
-                .forEach(outage -> periodOf(outage, periods, rest).add(outage));
+                .forEach(outage -> periodOf(outage, periods, rest).add(outage, length(outage, metrics)));
         for (String zone :
                 setup.options.reports() ? setup.simulation().history().zones() : List.<String>of()) {
-            for (Outage outage : metrics.inZone(zone).noticeableOutages()) {
-                Map<String, Time> longest = periodOf(outage, periods, rest).zoneOutages;
-                longest.put(ZONE + zone, longer(longest.get(ZONE + zone), outage));
+            RequestMetrics ofZone = metrics.inZone(zone);
+            for (Outage outage : ofZone.noticeableOutages()) {
+                periodOf(outage, periods, rest)
+                        .zoneOutages
+                        .merge(ZONE + zone, length(outage, ofZone), FaultImpact::longer);
             }
         }
         List<ImpactPeriod> rows = new ArrayList<>(List.of(row(rest, true)));
@@ -142,7 +144,7 @@ final class FaultImpact {
                 .filter(fault -> idle.containsKey(fault.id()))
                 .forEach(fault -> rows.add(row(new Period().add(fault), false)));
         rows.sort(Comparator.comparingLong(ImpactPeriod::from));
-        return new ImpactTable(operation, rows, atLeastFrom());
+        return new ImpactTable(operation, rows, metrics.atLeastFrom(), List.copyOf(openOutages));
     }
 
     private static Period periodOf(Outage outage, List<Period> periods, Period rest) {
@@ -152,10 +154,16 @@ final class FaultImpact {
                 .orElse(rest);
     }
 
-    private static Time longer(@Nullable Time known, Outage outage) {
-        return known != null && known.nanos() >= outage.length()
-                ? known
-                : new Time(outage.length(), !outage.answered());
+    private Measured length(Outage outage, RequestMetrics seenBy) {
+        Measured length = seenBy.measured(outage);
+        if (length.atLeast()) {
+            openOutages.add(length.nanos());
+        }
+        return length;
+    }
+
+    private static Measured longer(@Nullable Measured known, Measured other) {
+        return known != null && known.nanos() >= other.nanos() ? known : other;
     }
 
     /** Adds each request to the first period that it overlaps, and returns the period of the other requests. */
@@ -223,7 +231,7 @@ final class FaultImpact {
         boolean isProven = isQuiet && lastHealthy - lastEnd >= (period.until <= lastHealthy ? 0 : proof);
         boolean wasHurt = !isQuiet || lastEnd > period.from;
         period.recovery = wasHurt || lastHealthy >= period.from
-                ? new Time(Math.min(lastEnd, next) - period.from, wasHurt && !isProven)
+                ? new Measured(Math.min(lastEnd, next) - period.from, wasHurt && !isProven)
                 : null;
     }
 
@@ -251,35 +259,12 @@ final class FaultImpact {
                 period.zoneOutages);
     }
 
-    private static @Nullable Time p99(List<Request> timed) {
+    private static @Nullable Measured p99(List<Request> timed) {
         if (timed.isEmpty()) {
             return null;
         }
         long p99 = LatencyDistribution.of(timed).quantile(0.99);
-        return new Time(p99, timed.stream().anyMatch(request -> request.isCutShort() && request.latency() <= p99));
-    }
-
-    private Map<String, Long> atLeastFrom() {
-        Map<String, Long> shortest = new TreeMap<>();
-        // A lock's contenders are meant to wait, so they are stalled only once they are the slowest.
-        long contention = operation.equals(LatencyFigures.ALL)
-                ? 0
-                : byDueTime.stream()
-                        .filter(Request::succeeded)
-                        .mapToLong(Request::latency)
-                        .max()
-                        .orElse(0);
-        for (Request request : dueBetween(metrics.ledger().from(), Long.MAX_VALUE)) {
-            if (request.timedOut()
-                    || (!request.isFinished()
-                            && request.outcome() != Request.Outcome.CANCELLED
-                            && metrics.isUnusuallyLong(request.latency())
-                            && (isHurt(request) || request.latency() > contention))) {
-                shortest.merge(request.name(), request.latency(), Math::min);
-                shortest.merge(LatencyFigures.ALL, request.latency(), Math::min);
-            }
-        }
-        return shortest;
+        return new Measured(p99, RequestMetrics.shortestCutShort(timed).orElse(Long.MAX_VALUE) <= p99);
     }
 
     /** Returns the requests by zone if the zones fared differently, or else by operation if the operations did. */

@@ -3,6 +3,9 @@ package dev.orrery.scenarios.run;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.LinkFault;
 import dev.orrery.sim.history.History;
@@ -13,12 +16,16 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.LockStep;
 import java.math.BigDecimal;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +45,7 @@ public final class RequestMetrics {
     // Thresholds and the impact table share these values.
     private @Nullable List<Request> waitingRequests;
     private @Nullable List<Outages.Outage> gaps;
+    private @Nullable Set<Long> failureTimes;
     private long unusualWait;
 
     RequestMetrics(RequestLedger ledger, History history, WaitingRequests waiting, boolean isScheduled) {
@@ -88,6 +96,15 @@ public final class RequestMetrics {
     /** Returns what an operation does with a lock; null if it does nothing with a lock. */
     public @Nullable LockStep lockStep(String f) {
         return waiting.lockStep(f);
+    }
+
+    /** Returns the operation whose latency clients care about: the acquisition of a lock, or else {@value LatencyFigures#ALL}. */
+    public String mainOperation() {
+        return ledger.all().stream()
+                .min(Comparator.comparingLong(Request::dueAt))
+                .map(Request::name)
+                .filter(name -> lockStep(name) != null)
+                .orElse(LatencyFigures.ALL);
     }
 
     /** Returns the faults that had an effect. */
@@ -149,21 +166,64 @@ public final class RequestMetrics {
      * with a fault before its first request, or lasted from its last failure until the next request.
      */
     boolean mayHideOutage(long nanos) {
-        List<Outages.Outage> all = gaps();
-        Set<Long> failures = waiting().stream()
-                .filter(request -> request.isFinished() && !request.succeeded())
-                .map(Request::endedAt)
-                .collect(Collectors.toCollection(TreeSet::new));
-        for (int i = 0; i < all.size(); i++) {
-            long previous = i == 0 ? ledger.from() : all.get(i - 1).to();
-            long next = i + 1 == all.size() ? ledger.until() : all.get(i + 1).from();
-            if (next - previous >= nanos
-                    && possibleLength(all.get(i), failures.contains(all.get(i).to()), next)
-                            >= Math.max(nanos, all.get(i).length() + 1)) {
-                return true;
-            }
+        return IntStream.range(0, gaps().size()).anyMatch(index -> mayHaveLasted(index, nanos));
+    }
+
+    private boolean mayHaveLasted(int index, long nanos) {
+        Outages.Outage seen = gaps().get(index);
+        long previous = index == 0 ? ledger.from() : gaps().get(index - 1).to();
+        long next = index + 1 == gaps().size()
+                ? ledger.until()
+                : gaps().get(index + 1).from();
+        return next - previous >= nanos
+                && possibleLength(seen, failureTimes().contains(seen.to()), next) >= Math.max(nanos, seen.length() + 1);
+    }
+
+    private Set<Long> failureTimes() {
+        if (failureTimes == null) {
+            failureTimes = waiting().stream()
+                    .filter(request -> request.isFinished() && !request.succeeded())
+                    .map(Request::endedAt)
+                    .collect(Collectors.toCollection(TreeSet::new));
         }
-        return false;
+        return failureTimes;
+    }
+
+    /** Returns the length of an outage. It is a lower bound if no response followed, or if much of it may have fallen between two requests. */
+    Measured measured(Outages.Outage outage) {
+        return new Measured(
+                outage.length(),
+                !outage.answered()
+                        || mayHaveLasted(
+                                Bisection.first(
+                                        gaps().size(),
+                                        index -> gaps().get(index).to() >= outage.to()),
+                                clearlyLonger(outage.length())));
+    }
+
+    /** Returns whether the longest outage is only a lower bound, given the timeout of a request in nanoseconds. */
+    public boolean isLongestOutageOpen(long timeout) {
+        return (ledger.until() == waiting.endedAt && isOutageCutShort(timeout))
+                || mayHideOutage(clearlyLonger(longestOutage()));
+    }
+
+    /** Requests only sample an outage, so a smaller uncertainty counts as the resolution of the measurement. */
+    private static long clearlyLonger(long nanos) {
+        return nanos + Math.max(nanos / 2, Outages.MIN_NANOS);
+    }
+
+    /** Returns by operation the shortest latency in nanoseconds that a timeout or the end of the run cut short. */
+    Map<String, Long> atLeastFrom() {
+        Map<String, List<Request>> timed = new TreeMap<>(ledger.timedByName());
+        timed.put(LatencyFigures.ALL, ledger.timed());
+        Map<String, Long> shortest = new TreeMap<>();
+        timed.forEach((name, own) -> shortestCutShort(own).ifPresent(nanos -> shortest.put(name, nanos)));
+        return shortest;
+    }
+
+    /** Returns the latency in nanoseconds from which the percentiles of some requests are lower bounds. */
+    static Optional<Long> shortestCutShort(List<Request> timed) {
+        return timed.stream().filter(Request::isCutShort).map(Request::latency).min(Long::compare);
     }
 
     private long possibleLength(Outages.Outage seen, boolean endsInFailure, long nextRequest) {
@@ -204,7 +264,7 @@ public final class RequestMetrics {
     }
 
     /** Returns whether the end cut the longest outage short. A shorter final wait does not count while its requests can still succeed in time. */
-    boolean isOutageCutShort(long timeout) {
+    private boolean isOutageCutShort(long timeout) {
         return endsInOutage(timeout) && unfinishedOutage() >= Math.min(timeout, longestOutage());
     }
 

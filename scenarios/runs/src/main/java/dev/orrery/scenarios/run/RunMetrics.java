@@ -6,6 +6,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -99,13 +100,12 @@ public final class RunMetrics {
         };
     }
 
-    /** Returns whether a value is only a lower bound, because the run ended while it was growing. */
-    public boolean isCutShort(Metric metric) {
+    /** Returns whether a value is only a lower bound, because it was still growing when the run ended or clients stopped waiting. */
+    boolean isCutShort(Metric metric) {
         boolean reachesEnd = until(metric) == simulation.now();
         return switch (metric.measure()) {
             case UNAVAILABLE ->
-                reachesEnd
-                        && requests(metric).isOutageCutShort(scenario.workload().timeout());
+                requests(metric).isLongestOutageOpen(scenario.workload().timeout());
             case REPLICA_LAG -> reachesEnd && notes.lag.isStalled(simulation.now());
             case SEVERAL_LEADERS -> reachesEnd && notes.leaders.isOngoing();
             case SEVERAL_HOLDERS -> reachesEnd && notes.holders.isOngoing();
@@ -117,12 +117,19 @@ public final class RunMetrics {
         };
     }
 
-    /** Returns whether a latency would be higher if the clients had a longer timeout. */
-    public boolean isCappedByTimeout(Metric metric, BigDecimal value) {
-        return metric.measure().isLatency()
-                && timed(requests(metric).ledger(), metric.f()).stream()
-                        .anyMatch(request -> request.timedOut()
-                                && (metric.measure() == Measure.MEAN || request.latency() <= value.longValue()));
+    /** Returns the value of a metric, and whether it is only a lower bound; empty if there is nothing to measure. */
+    public Optional<Measured> measured(Metric metric) {
+        return value(metric)
+                .map(value -> new Measured(
+                        value, isCutShort(metric) || (metric.measure().isLatency() && isCapped(metric, value))));
+    }
+
+    /** Returns whether a latency depends on a request that was cut short. */
+    private boolean isCapped(Metric metric, BigDecimal value) {
+
+        return RequestMetrics.shortestCutShort(timed(requests(metric).ledger(), metric.f()))
+                .filter(shortest -> metric.measure() == Measure.MEAN || shortest <= value.longValue())
+                .isPresent();
     }
 
     long requestsUntil() {

@@ -1,12 +1,14 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.ClientZones;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.EarlierDefaults;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.OutagesWithDetails;
 import dev.orrery.scenarios.result.RequestFigures;
@@ -164,9 +166,14 @@ public final class Runs {
                         .anyMatch(threshold -> threshold.measure().isBalance());
         LoadBalance balance = needsBalance ? setup.cluster().balance() : null;
         List<Threshold> thresholds = new ArrayList<>();
+        List<String> lowerBounds = new ArrayList<>();
         if (end == RunEnd.REACHED) {
             RunMetrics metrics = new RunMetrics(setup, requests, setup.notes(), balance, lock);
-            scenario.thresholds().forEach(limit -> thresholds.add(new ThresholdCheck(limit, metrics).result()));
+            scenario.thresholds().forEach(limit -> {
+                Optional<Measured> value = metrics.measured(Metric.of(limit));
+                thresholds.add(new ThresholdCheck(limit, metrics).result(value.orElse(null)));
+                value.filter(Measured::atLeast).ifPresent(bound -> lowerBounds.add(limit.label()));
+            });
         } else if (!scenario.thresholds().isEmpty()) {
             notices.add(RunResult.THRESHOLDS_SKIPPED);
         }
@@ -183,7 +190,8 @@ public final class Runs {
                 figures.impact,
                 overlaps.stream().map(RoleOverlap.Overlap::detail).toList(),
                 options.reports() ? switchedOff(checks, expected) : List.of(),
-                verdicts.notGuaranteed);
+                verdicts.notGuaranteed,
+                lowerBounds);
         return new RunResult(
                 new Source(
                         VERSION,

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.WorkloadSpec;
@@ -49,6 +50,7 @@ final class SettingWarnings {
                                 + ": to restart and reconnect every server, set 'heal.core: all'")));
         outsideTheZones(scenario, setup).ifPresent(warnings::add);
         isolatedSeparately(scenario).ifPresent(warnings::add);
+        scenario.thresholds().forEach(limit -> ignoredPart(limit).ifPresent(warnings::add));
         if (verdict == Verdict.PASS) {
             pooledSteps(scenario, ledger).ifPresent(warnings::add);
             slowWithoutCpu(scenario).ifPresent(warnings::add);
@@ -157,11 +159,24 @@ final class SettingWarnings {
                                 "a partition also isolates its targets from each other: to keep them together, use 'groups' or 'shape: zone'"));
     }
 
+    private static Optional<FaultWarning> ignoredPart(Threshold limit) {
+        boolean ignoresAll =
+                limit.measure() == Measure.WRITES_LOST && !limit.part().equals(Threshold.Part.WHOLE);
+        boolean ignoresZone =
+                !limit.measure().needsRequests() && !limit.part().zone().isEmpty();
+        String scope = ignoresAll ? "the whole run: remove 'from', 'until' and 'zone'" : "all zones: remove 'zone'";
+        return ignoresAll || ignoresZone
+                ? Optional.of(FaultWarning.ofSetting(
+                        "thresholds." + limit.name(), limit.name() + " is measured for " + scope))
+                : Optional.empty();
+    }
+
     private static Optional<FaultWarning> pooledSteps(Scenario scenario, RequestLedger ledger) {
         String first = ledger.all().isEmpty() ? "" : ledger.all().get(0).name();
         return scenario.thresholds().stream()
                 .filter(limit -> limit.measure().isLatency()
                         && limit.f().equals(Threshold.ALL_OPERATIONS)
+                        && scenario.workload().mix().parts().containsKey(first)
                         && scenario.system().provider().lockStep(first) != null)
                 .findFirst()
                 .map(limit -> FaultWarning.ofSetting(

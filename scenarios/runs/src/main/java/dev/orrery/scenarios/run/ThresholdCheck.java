@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.exhibit.JobRuns;
@@ -52,12 +53,12 @@ final class ThresholdCheck {
     }
 
     /** Compares the limit with the metric's value; inconclusive if there was nothing to measure. */
-    RunResult.Threshold result() {
-        BigDecimal value = run.value(metric).map(threshold::convert).orElse(null);
-        if (value == null) {
+    RunResult.Threshold result(@Nullable Measured found) {
+        if (found == null) {
             Optional<String> need = run.unmetNeed(threshold.measure());
             return result(need.map(what -> "needs " + what).orElse("nothing to measure"), Verdict.INCONCLUSIVE, null);
         }
+        BigDecimal value = threshold.convert(found.value());
         String text = threshold.measure().unit().rounded(value, threshold.limit());
         if (!threshold.holds(value)) {
             return result(text, Verdict.FAIL, null);
@@ -138,7 +139,11 @@ final class ThresholdCheck {
         if (isMissedIfEndless(timed, request -> request.timedOut() && request.isFinished())) {
             return "requests timed out before they reached the limit: raise the clients' timeout";
         }
-        return isMissedIfEndless(timed, request -> request.timedOut() || request.outcome() == Request.Outcome.OVERDUE)
+        return isMissedIfEndless(
+                        timed,
+                        request -> request.timedOut()
+                                || request.outcome() == Request.Outcome.OVERDUE
+                                || (!request.isFinished() && request.timeout() > timeout))
                 ? STALLED
                 : null;
     }

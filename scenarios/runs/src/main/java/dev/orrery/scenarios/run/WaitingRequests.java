@@ -49,7 +49,7 @@ final class WaitingRequests {
     private final long handOverNanos;
     private final RunSetup setup;
     private final Predicate<String> isLongPoll;
-    private final long endedAt;
+    final long endedAt;
 
     WaitingRequests(RunSetup setup, Map<Integer, Long> workStarts, Predicate<String> isLongPoll) {
         this.setup = setup;
@@ -111,6 +111,12 @@ final class WaitingRequests {
                 } else {
                     rest = withoutWork(request);
                 }
+            }
+            if (!rest.isFinished()
+                    && rest.endedAt() < endedAt
+                    && rest.serviceTime() - rest.workNanos() >= Outages.MIN_NANOS) {
+                // Its client waited in vain until it was killed.
+                rest = rest.ending(rest.endedAt(), Outcome.UNKNOWN, rest.workNanos());
             }
             if ((rest.isFinished() || rest.endedAt() == endedAt) && (pauses.isEmpty() || !wasMostlyPaused(rest))) {
                 // Until it was sent, its client either waited for an earlier request or did not run.

@@ -81,6 +81,11 @@ final class Oracle {
         return origin;
     }
 
+    /** Returns twice a duration in nanoseconds, but at most the original duration. */
+    long doubled(long duration) {
+        return Math.min(2 * duration, origin.duration());
+    }
+
     /**
      * Returns whether the scenario is valid and has the same failure. After the last run, this is false for
      * scenarios without a known result.

@@ -114,7 +114,8 @@ final class OtherSeeds {
                 Scenario fewer = FewerFaults.with(scenario, remaining);
                 for (int seed = 1; seed <= SEEDS; seed++) {
                     // With another seed, the same failure may occur later.
-                    Scenario candidate = fewer.withSeed(new Seed(seed)).withDuration(2 * scenario.duration());
+                    Scenario candidate =
+                            fewer.withSeed(new Seed(seed)).withDuration(oracle.doubled(scenario.duration()));
                     if (oracle.fails(candidate)) {
                         return candidate;
                     }
@@ -153,7 +154,7 @@ final class OtherSeeds {
                 return scenario;
             }
             // The original latencies are the most random. Its deliveries would hit other messages with another seed.
-            Scenario small = withEarlierFaults(withFewKeys(withFewClients(scenario)))
+            Scenario small = withEarlierFaults(withFewKeys(withFewClients(scenario)), oracle)
                     .withNetwork(oracle.origin().network().withDeliveries(List.of()));
             for (Scenario smaller : List.of(withFirstOperation(small), withAllOperations(small))) {
                 for (int seed = 1; seed <= SEEDS; seed++) {
@@ -186,11 +187,12 @@ final class OtherSeeds {
          * Shortens the pauses between faults. The scenario then gets twice the remaining duration, because the failure
          * may occur later with another seed.
          */
-        private static Scenario withEarlierFaults(Scenario scenario) {
+        private static Scenario withEarlierFaults(Scenario scenario, Oracle oracle) {
             List<PlannedFault> faults = scenario.faults().faults();
             List<PlannedFault> earlier = ScenarioEdits.withShorterPauses(faults, MAX_PAUSE);
             long saved = lastTime(faults) - lastTime(earlier);
-            return ScenarioEdits.withFaults(scenario, earlier).withDuration(2 * (scenario.duration() - saved));
+            return ScenarioEdits.withFaults(scenario, earlier)
+                    .withDuration(oracle.doubled(scenario.duration() - saved));
         }
 
         private static long lastTime(List<PlannedFault> faults) {

@@ -99,6 +99,9 @@ public final class Shrinker {
             }
             return result(first, least, seed);
         }
+        if (isThreshold()) {
+            return result(first, reduceFully(least, FOR_THRESHOLDS), seed);
+        }
         least = apply(Reduction.FAULTS, apply(Reduction.DURATION, least));
         // A failure that needs more faults probably depends on many random choices.
         if (least.faults().faults().size() > OtherSeeds.WithoutOptionalFaults.FEW_FAULTS
@@ -110,8 +113,7 @@ public final class Shrinker {
                     .orElse(all);
         }
         least = reduceFully(least);
-        if (!isThreshold()
-                && least.system().serverCount() > SimplerShapes.FEW_SERVERS
+        if (least.system().serverCount() > SimplerShapes.FEW_SERVERS
                 && OtherSeeds.EarlierFailure.hasRandomFaults(origin)) {
             Scenario larger = least;
             least = OtherSeeds.EarlierFailure.withFewServers(origin, seed, oracle)
@@ -124,20 +126,20 @@ public final class Shrinker {
         return result(first, least, seed);
     }
 
-    /** Applies the reductions until none of them succeeds. */
+    /** Applies all reductions. Simpler shapes need many runs, so they are tried only when nothing else succeeds. */
     private Scenario reduceFully(Scenario scenario) {
+        Scenario least = reduceFully(scenario, REDUCTIONS);
+        Scenario simpler = apply(Reduction.SHAPES, least);
+        return simpler.equals(least) ? least : reduceFully(simpler);
+    }
+
+    /** Applies some reductions until none of them succeeds. */
+    private Scenario reduceFully(Scenario scenario, List<Reduction> reductions) {
         Scenario least = scenario;
-        Scenario before;
-        do {
-            before = least;
-            for (Reduction reduction : isThreshold() ? FOR_THRESHOLDS : REDUCTIONS) {
-                least = apply(reduction, least);
-            }
-            if (least.equals(before)) {
-                least = apply(Reduction.SHAPES, least);
-            }
-        } while (!least.equals(before) && !oracle.endedEarly());
-        return least;
+        for (Reduction reduction : reductions) {
+            least = apply(reduction, least);
+        }
+        return least.equals(scenario) || oracle.endedEarly() ? least : reduceFully(least, reductions);
     }
 
     private boolean isThreshold() {

@@ -25,7 +25,7 @@ final class SimplerShapes {
     private SimplerShapes() {}
 
     static Scenario reduce(Scenario scenario, Oracle oracle) {
-        if (scenario.system().isExternal() || !scenario.thresholds().isEmpty()) {
+        if (scenario.system().isExternal()) {
             return scenario;
         }
         long seeds = Math.min(
@@ -40,7 +40,7 @@ final class SimplerShapes {
                     break;
                 }
                 // With another seed, the same failure may occur later and need other operations.
-                Scenario candidate = simpler.withSeed(new Seed(seed)).withDuration(2 * scenario.duration());
+                Scenario candidate = simpler.withSeed(new Seed(seed)).withDuration(oracle.doubled(scenario.duration()));
                 if (seed > seeds / 2) {
                     candidate = candidate.withWorkload(candidate.workload().withOnly(List.of()));
                 }

@@ -27,11 +27,17 @@ final class StartingPoint {
     static Optional<Scenario> of(FinishedRun run, Scenario origin, Oracle oracle, Seed seed) {
         String check = oracle.wanted().check();
         FaultPlan plan = run.executedScenario().faults();
-        FaultPlan unhealed = new FaultPlan(plan.faults(), null, null);
-        Scenario checked = withOnly(check, origin);
-        Optional<String> expectedFailure = origin.expectedFailure().filter(check::equals);
+
+        Scenario checked =
+                withOnly(check, origin).withDuration(run.executedScenario().duration());
+        // Without the heal, faults could last so long that even a fixed system misses a threshold.
+        FaultPlan unhealed = checked.thresholds().isEmpty() ? new FaultPlan(plan.faults(), null, null) : plan;
+        // An expected failure that occurs beside the wanted failure must stay expected.
+        List<Optional<String>> expectations =
+                List.of(origin.expectedFailure().filter(check::equals), origin.expectedFailure());
         return Stream.of(checked.withFaults(unhealed), checked.withFaults(plan), checked, origin)
-                .map(scenario -> scenario.withName(name(origin)).withSeed(seed).withExpectedFailure(expectedFailure))
+                .flatMap(scenario -> expectations.stream()
+                        .map(scenario.withName(name(origin)).withSeed(seed)::withExpectedFailure))
                 .filter(oracle::fails)
                 .findFirst();
     }

@@ -100,11 +100,11 @@ final class SignatureTest {
     }
 
     @Test
-    void expectedFailureIsTheSignatureAmongSeveral() {
+    void unexpectedFailureIsTheSignatureAmongSeveral() {
         List<CheckVerdict> checks = List.of(failed("log-matching", "early", 7L), failed("linearizable", "stale", null));
         assertEquals(
                 Optional.of(new Signature("linearizable", "stale")),
-                Signature.of(result("linearizable", checks, List.of())));
+                Signature.of(result("log-matching", checks, List.of())));
     }
 
     @Test

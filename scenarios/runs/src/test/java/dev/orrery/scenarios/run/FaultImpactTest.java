@@ -10,6 +10,7 @@ import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
@@ -56,9 +57,7 @@ final class FaultImpactTest {
                 workload: {name: critical-section, clients: 3, think: 50ms, timeout: 5s, options: {length: 300ms}}
                 faults: [{pause: n1, at: 2s, for: 1s}]
                 """);
-        assertEquals(
-                new ImpactPeriod.Time(0, false),
-                result.impact().worstFirst().get(0).recoveredAfter());
+        assertEquals(new Measured(0, false), result.impact().worstFirst().get(0).recoveredAfter());
     }
 
     @Test
@@ -132,7 +131,7 @@ final class FaultImpactTest {
                 faults: [{partition: {shape: zone, target: {zone: a}}, at: 1s, for: 2s}]
                 """);
         ImpactPeriod period = result.impact().worstFirst().get(0);
-        ImpactPeriod.Time outage = requireNonNull(period.zoneOutages().get("zone a"));
+        Measured outage = requireNonNull(period.zoneOutages().get("zone a"));
         assertEquals(0, period.missed());
         assertEquals(result.zones().get(0).longestOutage(), outage.nanos());
         assertEquals(outage.text(), result.impact().cells(1).rows().get(2).get(3));
@@ -209,7 +208,7 @@ final class FaultImpactTest {
                 .atLeast());
     }
 
-    private static ImpactPeriod.@Nullable Time recovery(String fault) throws IOException {
+    private static @Nullable Measured recovery(String fault) throws IOException {
         return run("system: raft-kv\nworkload: {name: register, rate: 20/s}\nfaults: [" + fault + "]")
                 .impact()
                 .worstFirst()
@@ -281,7 +280,7 @@ final class FaultImpactTest {
         }
     }
 
-    private static long nanos(ImpactPeriod.@Nullable Time time, long missing) {
+    private static long nanos(@Nullable Measured time, long missing) {
         return time == null ? missing : time.nanos();
     }
 

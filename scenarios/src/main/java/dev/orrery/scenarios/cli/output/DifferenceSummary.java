@@ -102,6 +102,6 @@ public record DifferenceSummary(RunDifference difference, List<String> notes) {
     }
 
     private static String latency(Latency latency) {
-        return "p50 " + Durations.brief(latency.p50()) + "  p99 " + Durations.brief(latency.p99());
+        return "p50 " + latency.p50().text() + "  p99 " + latency.p99().text();
     }
 }

@@ -139,7 +139,8 @@ public final class ExplanationSummary {
         Outage outage = slow == null ? null : slow.outage();
         String unavailable = outage == null
                 ? ""
-                : "no operation succeeded for " + Durations.brief(outage.length()) + " starting at "
+                : "no operation succeeded for "
+                        + result.impact().outage(outage.length()).text() + " starting at "
                         + Durations.brief(outage.from())
                         + (outage.isTotal() ? "" : " (" + outage.scope() + ")")
                         + (outage.reason().isEmpty() ? "" : ":\n" + outage.reason())

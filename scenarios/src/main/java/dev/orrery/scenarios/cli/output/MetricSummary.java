@@ -105,7 +105,8 @@ final class MetricSummary {
                 .sorted(Comparator.comparingLong(Outage::from))
                 .forEach(outage -> {
                     addFigure(
-                            "unavailable", Durations.brief(outage.length()) + RunWording.circumstances(result, outage));
+                            "unavailable",
+                            result.impact().outage(outage.length()).text() + RunWording.circumstances(result, outage));
                     if (!outage.reason().isEmpty()) {
                         addFigure("", outage.reason());
                     }

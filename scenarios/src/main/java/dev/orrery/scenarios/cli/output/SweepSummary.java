@@ -69,7 +69,7 @@ public final class SweepSummary {
     }
 
     private static String passed(Summary summary, StatusSymbols symbols) {
-        if (summary.expectsFailure()) {
+        if (summary.shown() > 0) {
             return symbols.expectedFailure(summary.expectedFailures());
         }
         return symbols.success("PASSED") + INDENT + summary.passedSeeds();

@@ -125,7 +125,7 @@ public final class FaultKeys {
 
     private static final Key<PlannedFault, DurationRange> FOR = Key.<PlannedFault, DurationRange>of(
                     "for",
-                    Scalars.RANGE,
+                    Scalars.RANGE_FROM_0,
                     PlannedFault::length,
                     "The duration of the fault. For a range, it is chosen at random each time. For kill and stop, it"
                             + " is the time until the restart. Other instantaneous faults have no duration.")

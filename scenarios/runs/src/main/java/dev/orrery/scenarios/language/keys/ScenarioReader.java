@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Reads scenarios and studies, and collects all problems on the way. */
@@ -66,6 +67,12 @@ public final class ScenarioReader {
             return problems.stream()
                     .filter(problem -> problem.code().isWarning())
                     .toList();
+        }
+
+        /** Returns whether a problem was found. */
+        @API(status = API.Status.INTERNAL)
+        public boolean has(ProblemCode code) {
+            return problems().stream().anyMatch(problem -> problem.code() == code);
         }
     }
 

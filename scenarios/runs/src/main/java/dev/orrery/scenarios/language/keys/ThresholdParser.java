@@ -70,11 +70,16 @@ public final class ThresholdParser {
                 metric.name(), measure, metric.f(), comparison, limit(measure, limit), limit, metric.part());
     }
 
+    /** Returns the regular expression for a limit. Messages per operation are a mean, so they may have decimals. */
+    static String pattern(Measure measure) {
+        return measure.unit().pattern() + (measure.source() == Measure.Source.TRAFFIC ? "(\\.[0-9]+)?" : "");
+    }
+
     private static BigDecimal limit(Measure measure, String text) {
         Unit unit = measure.unit();
         String number = text.replace(unit.suffix(), "");
         // Only a percentage of the requests has a maximum.
-        if (!measure.isShare() && text.matches(unit.pattern()) && number.matches("[0-9.]+")) {
+        if (!measure.isShare() && text.matches(pattern(measure)) && number.matches("[0-9.]+")) {
             return new BigDecimal(number);
         }
         return switch (unit) {

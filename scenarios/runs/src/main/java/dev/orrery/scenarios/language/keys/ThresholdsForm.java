@@ -215,7 +215,8 @@ final class ThresholdsForm implements Form<List<Threshold>> {
         Map<String, Object> properties = new LinkedHashMap<>();
         for (Measure measure : Measure.LIMITED) {
             if (!measure.isLatency()) {
-                properties.put(measure.word(), bound(measure.unit().pattern(), measure.description(), definitions));
+                properties.put(
+                        measure.word(), bound(ThresholdParser.pattern(measure), measure.description(), definitions));
             }
         }
         properties.put("availability", bound(Unit.PERCENT.pattern(), "An alias of answered.", definitions));

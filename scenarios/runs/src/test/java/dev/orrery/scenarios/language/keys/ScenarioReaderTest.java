@@ -396,7 +396,7 @@ final class ScenarioReaderTest {
     @Test
     void partitionThatCutsNoLinkIsRefused() {
         assertEquals(
-                List.of("S045 a single group with all servers does not partition anything"),
+                List.of("W021 a single group with all servers does not partition anything"),
                 codes(fault("{partition: {shape: groups, groups: [[n1, n2, n3, n4, n5]]}, at: 1s, for: 1s}")));
         assertEquals(
                 List.of("S040 '[n1]' is given twice"),
@@ -405,7 +405,7 @@ final class ScenarioReaderTest {
                 List.of("S040 'n1' is given twice"),
                 codes(fault("{partition: {shape: groups, groups: [[n1, n1]]}, at: 1s, for: 1s}")));
         assertEquals(
-                List.of("S045 a partition needs at least two servers"),
+                List.of("W021 a partition needs at least two servers"),
                 codes(problems("name: x\nsystem: {name: raft-kv, nodes: 1}\nworkload: {name: register}\n"
                         + "faults: [{partition: {}, at: 1s, for: 1s}]")));
     }

@@ -1,0 +1,166 @@
+package dev.orrery.scenarios.compare;
+
+import dev.orrery.reports.plot.Table;
+import dev.orrery.scenarios.Measure;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The result of a variant against one baseline. It does not depend on the other variants of a comparison. */
+public record VariantResult(Variant variant, List<Difference> differences) {
+    static final String BETTER = "better";
+    static final String WORSE = "worse";
+    static final String MIXED = "mixed";
+    static final String TOO_FEW_SEEDS = "too few seeds";
+
+    /** Compares some of the metrics. Those with a {@link Rank} are tested as a separate family, so the others cannot hide a difference. */
+    static VariantResult of(VariantRuns baseline, VariantRuns variant, Stream<ComparedMeasure> measures) {
+        return new VariantResult(
+                variant.variant(),
+                measures
+                        .flatMap(measure -> Difference.of(measure, baseline, variant).stream())
+                        .collect(Collectors.partitioningBy(each -> Rank.of(each.measure()) == Rank.NONE))
+                        .values()
+                        .stream()
+                        .flatMap(family -> byHolmsMethod(family).stream())
+                        .sorted(Comparator.comparing(Difference::measure))
+                        .toList());
+    }
+
+    /** Marks the differences that are significant together: the least probable difference must pass the strictest limit. */
+    private static List<Difference> byHolmsMethod(List<Difference> family) {
+        List<Difference> sorted = new ArrayList<>(family);
+        sorted.sort(Comparator.comparingDouble(each -> each.figures().chance()));
+        long tests = family.stream().filter(each -> each.figures().chance() < 1).count();
+        for (int i = 0; i < tests && sorted.get(i).figures().chance() * (tests - i) <= Difference.MAX_CHANCE; i++) {
+            sorted.set(i, sorted.get(i).found());
+        }
+        return sorted;
+    }
+
+    /** Returns the rank of a difference. A lower latency does not count for a side that answered less than half as many requests. */
+    private Rank rank(Difference difference) {
+        boolean isFastByFailing = difference.measure().measure().isLatency()
+                && differences.stream()
+                        .anyMatch(other -> other.measure().equals(ComparedMeasure.ANSWERED)
+                                && other.direction() != difference.direction()
+                                && other.change() > 0.5);
+        return isFastByFailing
+                ? Rank.NONE
+                : Rank.of(
+                        difference.measure(),
+                        difference.figures().baseline(),
+                        difference.figures().variant());
+    }
+
+    /** Returns the differences that matter, by rank. Within a rank, answered requests are first, and then the largest difference in a column. */
+    private Stream<Difference> ranked() {
+        return differences.stream()
+                .filter(each -> rank(each) != Rank.NONE)
+                .sorted(Comparator.comparing(this::rank)
+                        .thenComparing(each -> !each.measure().equals(ComparedMeasure.ANSWERED))
+                        .thenComparing(each -> !each.measure().isColumn())
+                        .thenComparingDouble(each -> -each.change()));
+    }
+
+    private Rank decidingRank() {
+        return ranked().filter(Difference::isCertain)
+                .map(this::rank)
+                .findFirst()
+                .orElse(Rank.NONE);
+    }
+
+    /** Returns the deciding difference in a direction. A broken check is never outweighed, even if the other side left it undecided. */
+    private Optional<Difference> deciding(int direction) {
+        Rank first = decidingRank();
+        return ranked().filter(each -> each.direction() == direction && first != Rank.NONE)
+                .filter(each -> each.isCounterexample() || (each.isCertain() && rank(each) == first))
+                .min(Comparator.comparing(each -> !each.isCertain()));
+    }
+
+    /** Returns the main metric that lower bounds leave unknown, if there is one. */
+    private Optional<Difference> unknown() {
+        return differences.stream()
+                .filter(each -> each.certainty() == Difference.Certainty.CUT_SHORT)
+                .filter(each ->
+                        each.measure().isColumn() || Rank.of(each.measure()).compareTo(Rank.LATENCY) < 0)
+                .findFirst();
+    }
+
+    /** Returns the result in words, such as {@code better}, {@code mixed} or {@code no difference found}. */
+    public String words() {
+        if (decidingRank() != Rank.NONE) {
+            return deciding(-1).isEmpty() ? BETTER : deciding(1).isEmpty() ? WORSE : MIXED;
+        } else if (ranked().anyMatch(each -> !each.isCounterexample())
+                && differences.stream().allMatch(each -> each.figures().seeds() < minSeeds())) {
+            return TOO_FEW_SEEDS;
+        } else if (differences.isEmpty() || unknown().isPresent()) {
+            return "inconclusive";
+        }
+        return certain(0).findAny().isEmpty() ? "no difference found" : "no difference for clients found";
+    }
+
+    /** Returns the evidence for the result; empty if no difference was found. */
+    public String reason() {
+        if (words().equals(TOO_FEW_SEEDS)) {
+            return "use at least " + minSeeds();
+        }
+        return Stream.of(1, -1)
+                .flatMap(direction -> deciding(direction).stream())
+                .map(Difference::phrase)
+                .reduce((gain, loss) -> gain + ", but " + loss)
+                .or(() -> unknown()
+                        .map(each -> each.measure().kind().isShareOfRuns()
+                                ? "some runs did not decide whether "
+                                        + each.measure().name()
+                                : "no difference found, but " + each.measure().label() + " is only a lower bound"))
+                .orElse(
+                        Stream.concat(certain(1), certain(-1)).findAny().isPresent()
+                                ? "the differences are too small to matter"
+                                : "");
+    }
+
+    /** Returns the seeds that a difference needs to be found. Chance makes a variant better or worse in all of n seeds with probability 2^(1-n). */
+    private long minSeeds() {
+        long tests = differences.stream()
+                .filter(each ->
+                        Rank.of(each.measure()) != Rank.NONE && each.figures().differs())
+                .count();
+        long seeds = 1;
+        while (tests > Difference.MAX_CHANCE * (1L << (seeds - 1))) {
+            seeds++;
+        }
+        return seeds;
+    }
+
+    /** Describes what is worse in the variant, the most important first. An uncertain difference counts if it would change the result. */
+    Stream<String> costs() {
+        Stream<Difference> worse = ranked().filter(each ->
+                each.direction() < 0 && (each.isCertain() || rank(each).compareTo(decidingRank()) < 0));
+        Stream<Difference> messages = certain(0)
+                .filter(each -> each.measure().measure() == Measure.MESSAGES
+                        && Rank.matters(
+                                each.figures().baseline(), each.figures().variant()));
+        return Stream.concat(worse, messages).map(each -> (each.isCertain() ? "" : "perhaps ") + each.phrase());
+    }
+
+    /** Returns the certain differences in a direction, however small, without the details by operation and zone. */
+    Stream<Difference> certain(int direction) {
+        return differences.stream()
+                .filter(each -> each.isCertain()
+                        && each.direction() == direction
+                        && each.measure().kind().isMain());
+    }
+
+    /** Returns the table of all metrics. */
+    public Table metrics() {
+        return new Table(
+                "metrics",
+                "Metrics of " + variant.name(),
+                List.of("metric", "result", "baseline", "variant", "difference", "95% interval"),
+                differences.stream().map(Difference::row).toList());
+    }
+}

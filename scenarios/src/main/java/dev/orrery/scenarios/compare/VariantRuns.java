@@ -1,0 +1,51 @@
+package dev.orrery.scenarios.compare;
+
+import dev.orrery.scenarios.result.FaultWarnings;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.result.Verdict;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The runs of a variant, in the order of their seeds. */
+record VariantRuns(Variant variant, List<RunFigures> runs) {
+    /** Returns the metrics of the runs. Checks and thresholds count only if they did not pass. */
+    Stream<ComparedMeasure> measures() {
+        return runs.stream()
+                .flatMap(run -> run.values().entrySet().stream())
+                .filter(each -> !each.getKey().kind().isShareOfRuns()
+                        || !each.getValue().equals(new Measured(0, false)))
+                .map(Map.Entry::getKey);
+    }
+
+    List<Measured> values(ComparedMeasure measure) {
+        return valuesSharedWith(this, measure);
+    }
+
+    /** Returns the values from the seeds in which another variant has the metric too. */
+    List<Measured> valuesSharedWith(VariantRuns other, ComparedMeasure measure) {
+        return IntStream.range(0, runs.size())
+                .boxed()
+                .filter(seed -> other.runs.get(seed).get(measure).isPresent())
+                .flatMap(seed -> runs.get(seed).get(measure).stream())
+                .toList();
+    }
+
+    /** Returns whether nothing is random, so that several seeds all gave the same values. */
+    boolean isOneRun() {
+        return runs.size() > 1
+                && runs.stream().allMatch(run -> run.values().equals(runs.get(0).values()));
+    }
+
+    /** Returns the number of runs in which the checks, or the thresholds, have a verdict. */
+    long count(ComparedMeasure.Kind kind, Verdict verdict) {
+        return runs.stream().filter(run -> run.verdictOf(kind) == verdict).count();
+    }
+
+    Stream<String> warnings() {
+        FaultWarnings warnings = new FaultWarnings();
+        runs.forEach(run -> warnings.add(run.warnings()));
+        return warnings.lines(runs.size()).stream();
+    }
+}
