@@ -49,6 +49,13 @@
       <artifactId>jfreechart</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Runs a generated scenario as a user's JUnit test. -->
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <version>${junit-platform.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>

@@ -66,7 +66,7 @@ record GeneratedScenario(long seed, String text) {
         throw new AssertionError("no valid scenario for seed " + seed);
     }
 
-    private static String draw(SystemProvider system, boolean isTame, RandomStream random) {
+    static String draw(SystemProvider system, boolean isTame, RandomStream random) {
         // A script has ended before the heal, so it cannot show that the system recovers.
         String workload = pick(
                 random,

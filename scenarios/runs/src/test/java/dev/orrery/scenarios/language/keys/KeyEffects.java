@@ -85,12 +85,8 @@ public final class KeyEffects {
 
     /** Returns a scenario in which a key has a value, with all other keys that its mapping needs. */
     static String scenario(Shape<?> shape, Key<?, ?> key, String value) {
-        String entry = shape.keys().contains(key) ? key.name() + ": " + value : value.substring(1, value.length() - 1);
-        String frame = key.exampleFrame() == null ? shape.frame() : key.exampleFrame();
-        String separator = frame.equals("…") ? "\n" : ", ";
-        String entries = key.exampleSiblings().isEmpty() ? entry : key.exampleSiblings() + separator + entry;
         Map<String, String> keys = new LinkedHashMap<>(BASE);
-        for (String line : frame.replace("…", entries).split("\n", -1)) {
+        for (String line : fragment(shape, key, value).split("\n", -1)) {
             int colon = line.indexOf(": ");
             keys.put(line.substring(0, colon), line.substring(colon + 2));
         }
@@ -110,5 +106,29 @@ public final class KeyEffects {
         keys.forEach((name, written) ->
                 text.append(name).append(": ").append(written).append('\n'));
         return text.toString();
+    }
+
+    /** Returns the examples of each key by its path. Each example is YAML, with the keys around it that it needs. */
+    public static Map<String, List<String>> fragments() {
+        Map<String, List<String>> fragments = new LinkedHashMap<>();
+        for (Shape<?> shape : KeyTable.shapes()) {
+            for (Key<?, ?> key : KeyTable.keys(shape)) {
+                if (!key.examples().isEmpty()) {
+                    fragments.put(
+                            shape.name() + "." + key.name(),
+                            key.examples().stream()
+                                    .map(value -> fragment(shape, key, value))
+                                    .toList());
+                }
+            }
+        }
+        return fragments;
+    }
+
+    private static String fragment(Shape<?> shape, Key<?, ?> key, String value) {
+        String entry = shape.keys().contains(key) ? key.name() + ": " + value : value.substring(1, value.length() - 1);
+        String frame = key.exampleFrame() == null ? shape.frame() : key.exampleFrame();
+        String separator = frame.equals("…") ? "\n" : ", ";
+        return frame.replace("…", key.exampleSiblings().isEmpty() ? entry : key.exampleSiblings() + separator + entry);
     }
 }

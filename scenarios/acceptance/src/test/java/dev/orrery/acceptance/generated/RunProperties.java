@@ -1,0 +1,168 @@
+package dev.orrery.acceptance.generated;
+
+import static dev.orrery.acceptance.generated.Workspace.assertContains;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.acceptance.generated.Workspace.Result;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.defaults.WidenedScenario;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.time.Durations;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.function.Executable;
+import tools.jackson.databind.JsonNode;
+
+/** The properties of a single run, its files and the commands that it suggests. */
+record RunProperties(Workspace space) {
+    List<Executable> all() {
+        return List.of(
+                this::planGivesTheSameRun,
+                this::replayIsIdentical,
+                this::suggestionsWork,
+                this::figuresAreTheSameEverywhere,
+                this::measuredValueIsAValidLimit,
+                this::emptyPeriodMeasuresNothing,
+                this::killingClientsLaterKeepsTheirOutage);
+    }
+
+    private void planGivesTheSameRun() throws IOException {
+        for (int seed = 0; seed < (space.scenario.hunt() ? 4 : 1); seed++) {
+            Result run = space.run(seed);
+            Result plan = space.orrery("run", run.file("plan.yaml"), "--json");
+            assertEquals(
+                    List.of(run.exitCode(), run.field("digest")),
+                    List.of(plan.exitCode(), plan.field("digest")),
+                    "plan of seed " + seed);
+        }
+    }
+
+    private void replayIsIdentical() throws IOException {
+        assertEquals(
+                0, space.orrery("replay", space.run(0).file("0x0"), "--json").exitCode(), "replay");
+    }
+
+    private void suggestionsWork() throws IOException {
+        String page = space.run(0).page("report.html");
+        for (Object[] command : Workspace.suggestions(page, "(?:explain|shrink)")) {
+            assertEquals(
+                    0,
+                    space.orrery(Stream.concat(Stream.of(command), Stream.of("--json"))
+                                    .toArray())
+                            .exitCode(),
+                    Arrays.toString(command));
+        }
+        if (!space.run(0).field("verdict").equals("fail")) {
+            space.orrery("explain", space.run(0).file("0x0"));
+        }
+    }
+
+    private void figuresAreTheSameEverywhere() throws IOException {
+        Result run = space.run(0);
+        String page = run.page("report.html");
+        Result terminal = space.orrery(Workspace.suggestions(page, "run").get(0));
+        assertEquals(run.exitCode(), terminal.exitCode(), "reproduce");
+        assertContains(terminal.out(), run.field("digest"));
+        JsonNode requests = run.json().path("requests");
+        for (String output : List.of(page, terminal.out())) {
+            if (requests.path("ok").asLong() > 0) {
+                assertContains(output, Format.count(requests.path("ok").asLong()) + " ok");
+            }
+            for (JsonNode threshold : run.json().path("thresholds")) {
+                if (threshold.path("verdict").asString().equals("fail")) {
+                    assertContains(
+                            output,
+                            Durations.brief(
+                                    threshold.path("value").asString(),
+                                    threshold.path("limit").asString()));
+                }
+            }
+            for (JsonNode period : run.json().at("/impact/periods")) {
+                if (period.at("/outage/atLeast").asBoolean(false)) {
+                    String length = Pattern.quote(
+                            Durations.brief(period.at("/outage/nanos").asLong()));
+                    assertFalse(
+                            Pattern.compile("unavailable for up to " + length)
+                                    .matcher(output)
+                                    .find(),
+                            "an open outage is printed as exact");
+                }
+            }
+        }
+        // The terminal shows some rows of the page's table.
+        terminal.out()
+                .lines()
+                .filter(line -> line.matches(" {2}(no fault|\\d).*  [\\d.]+% of .*"))
+                .forEach(row -> assertContains(page, row));
+    }
+
+    private void measuredValueIsAValidLimit() throws IOException {
+        for (JsonNode threshold : space.run(0).json().path("thresholds")) {
+            if (!threshold.path("verdict").asString().equals("inconclusive")) {
+                String limit = "thresholds={%s: '<= %s'}"
+                        .formatted(
+                                threshold.path("name").asString().split(" ", 2)[0],
+                                threshold.path("value").asString());
+                assertTrue(WidenedScenario.read(space.text, limit).isPresent(), limit);
+            }
+        }
+    }
+
+    private void emptyPeriodMeasuresNothing() throws IOException {
+        // A request that is due in the period may take any time.
+        for (Threshold threshold : space.scenario.thresholds().stream()
+                .filter(each -> !each.measure().needsRequests())
+                .toList()) {
+            String limit = "thresholds={%s: {limit: '%s', from: 1ns, until: 2ns}}"
+                    .formatted(threshold.name(), threshold.bound());
+            runWith(limit).ifPresent(result -> {
+                boolean isWarned = result.plan().caveats().stream()
+                        .anyMatch(warning -> warning.key().startsWith("thresholds"));
+                assertTrue(
+                        isWarned
+                                || result.thresholds().stream()
+                                        .allMatch(each -> each.verdict() == Verdict.INCONCLUSIVE
+                                                || each.value().matches("0\\D*|1ns")),
+                        limit);
+            });
+        }
+    }
+
+    private void killingClientsLaterKeepsTheirOutage() {
+        String pause = "faults=[{pause: {target: all}, at: 2s, for: 4s}";
+        List<Optional<Verdict>> verdicts = Stream.of(
+                        pause + "]", pause + ", {kill: {nodes: [c1, c2], restart-after: 100ms}, at: 5800ms}]")
+                .map(faults -> runWith(
+                        faults,
+                        "hunt=false",
+                        "nemesis=none",
+                        "warm-up=1s",
+                        "workload.clients=2",
+                        "workload.timeout=10s",
+                        "thresholds={unavailable: {limit: '< 2s', until: 5500ms}}"))
+                .map(run -> run.flatMap(result -> result.thresholds().stream().findFirst())
+                        .map(RunResult.Threshold::verdict))
+                .toList();
+        if (verdicts.get(0).equals(Optional.of(Verdict.FAIL))) {
+            assertEquals(Verdict.FAIL, verdicts.get(1).orElse(Verdict.FAIL), "outage of killed clients");
+        }
+    }
+
+    private Optional<RunResult> runWith(String... overrides) {
+        return WidenedScenario.read(space.text, overrides)
+                .map(scenario -> Runs.run(Subject.of(scenario, ""), new Seed(0), RunOptions.LEAN)
+                        .result());
+    }
+}

@@ -1,0 +1,2 @@
+/** Properties of the commands, which are checked with generated scenarios. */
+package dev.orrery.acceptance.generated;
