@@ -206,15 +206,19 @@ public final class Comparison {
 
     private Plot bySeed(String id, String title, Axis axis, String column) {
         return new LinePlot(id, title, axis, Axis.percent("seeds (%)"), lines((i, name) -> {
-            List<Double> millis = columns.stream()
+            List<Measured> values = columns.stream()
                     .filter(each -> each.label().endsWith(column))
                     .flatMap(each -> all.get(i).values(each).stream())
-                    .map(each -> each.nanos() / 1e6)
-                    .sorted()
                     .toList();
-            return millis.isEmpty()
+            String label = values.stream().anyMatch(Measured::atLeast) ? name + " (at least)" : name;
+            return values.isEmpty()
                     ? new Line(name, LinePlot.Stroke.STEPS, List.of())
-                    : Line.distribution(name, millis);
+                    : Line.distribution(
+                            label,
+                            values.stream()
+                                    .map(each -> each.nanos() / 1e6)
+                                    .sorted()
+                                    .toList());
         }));
     }
 }

@@ -80,9 +80,11 @@ record RunFigures(
                         new Measured(0, isIdle || check.verdict() == Verdict.INCONCLUSIVE));
             }
         }
-        // A result lists these only if they fail.
+        // A result lists these only if they fail. Without any other check, a run is inconclusive.
         Stream.of(Signature.CRASH, Breach.title(StandingCheck.NO_EXCEPTION.text()))
-                .forEach(name -> values.put(failure(Kind.CHECK, name), new Measured(0, false)));
+                .forEach(name -> values.put(
+                        failure(Kind.CHECK, name),
+                        new Measured(0, result.checks().isEmpty())));
         result.thresholds()
                 .forEach(limit -> values.put(
                         failure(Kind.THRESHOLD, Breach.title(limit)),

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  *
  * @param key the key of the value, such as {@code system.nodes}
  * @param unit the unit of the numbers, such as {@code  (ms)}; may be empty
- * @param numbers the number of each variant that has one; that of a range is its middle
+ * @param numbers the number of each variant that has one. A range counts with its start, which is what a single election timeout specifies
  */
 record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
     private static final Pattern NUMBER = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)(%|/s|x)?");
@@ -35,8 +35,7 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
         Map<Variant, Double> numbers = new LinkedHashMap<>();
         String unit = "";
         for (Variant variant : variants) {
-            // An option may expand its value, as an election timeout does to a range.
-            String text = variant.name().startsWith(key + "=") && !key.startsWith(SYSTEM_OPTIONS)
+            String text = variant.name().startsWith(key + "=")
                     ? variant.name().substring(key.length() + 1)
                     : valueIn(variant.subject().scenario(), key);
             Matcher number = NUMBER.matcher(text);
@@ -45,7 +44,7 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
                 numbers.put(variant, Double.valueOf(number.group(1)));
             } else if (duration.isPresent()) {
                 numbers.put(variant, duration.get());
-                unit = text.contains(RANGE) ? " (ms, middle of the range)" : " (ms)";
+                unit = text.contains(RANGE) ? " (ms, start of the range)" : unit.isEmpty() ? " (ms)" : unit;
             }
         }
         return numbers.size() < 2 ? Optional.empty() : Optional.of(new VariedValue(key, unit, numbers));
@@ -93,8 +92,7 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
 
     private static Optional<Double> milliseconds(String text) {
         try {
-            DurationRange range = DurationRange.parse(text);
-            return Optional.of((range.min() + (range.max() - range.min()) / 2.0) / NANOS_PER_MS);
+            return Optional.of(DurationRange.parse(text).min() / NANOS_PER_MS);
         } catch (IllegalArgumentException other) {
             return Optional.empty();
         }

@@ -169,11 +169,16 @@ public final class Tally {
     private static Group doubt(RunResult result, List<String> brokenChecks, long seed) {
         long length = result.extent().events();
         String reason = result.outcome().reason();
+        String example = result.thresholds().stream()
+                .filter(limit -> limit.verdict() == Verdict.INCONCLUSIVE)
+                .map(limit -> limit.name() + ": " + limit.value())
+                .findFirst()
+                .orElse(reason);
         return result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.INCONCLUSIVE)
                 .min(Comparator.comparing(check -> !brokenChecks.contains(check.name())))
                 .map(check -> Group.of(Signature.of(check, result.system()), seed, check.message(), length))
-                .orElseGet(() -> Group.of(new Signature(RUN, reason), seed, reason, length));
+                .orElseGet(() -> Group.of(new Signature(RUN, reason), seed, example, length));
     }
 
     /** Adds the runs of other seeds. */

@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
-/** A {@link GeneratedScenario} or a bundled bug, widened by random features of the whole language. It is small enough for commands that run it often. */
+/** A {@link GeneratedScenario} or a bundled failure, widened by random features of the whole language. It is small enough for commands that run it often. */
 public final class WidenedScenario {
     /** The data files that the examples of the keys refer to, from a module inside {@code scenarios}. */
     public static final Path DATA = Path.of("../runs/src/test/resources/dev/orrery/scenarios/language/keys/data");
@@ -39,6 +39,7 @@ public final class WidenedScenario {
     /** The features that change how a command treats a run. A uniform choice among all keys would rarely combine them. */
     private static final List<String> FREQUENT = List.of(
             "hunt: true",
+            "faults: [{pause: {target: all}, every: 700ms..1s, for: 400ms}]\nworkload: {timeout: 200ms}\nwarm-up: 0s\nthresholds: {answered: '> 80%'}",
             "nemesis: all",
             "network: {latency: 1ms..8ms}",
             "faults: [{kill: {restart-after: 700ms}, every: 1s}]",
@@ -81,7 +82,7 @@ public final class WidenedScenario {
 
     private boolean startWithBug() {
         tree = parse(Library.text(random.pick(Library.names().stream()
-                .filter(name -> name.startsWith("bugs/"))
+                .filter(name -> Library.text(name).contains("\nexpect:"))
                 .toList())));
         tree.remove(List.of("expect", "description", "heal"));
         return add("duration: 6s") || add("{}");

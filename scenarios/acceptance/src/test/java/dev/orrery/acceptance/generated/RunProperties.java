@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.acceptance.generated.Workspace.Result;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.defaults.WidenedScenario;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -120,24 +120,25 @@ record RunProperties(Workspace space) {
         }
     }
 
-    private void emptyPeriodMeasuresNothing() throws IOException {
-        // A request that is due in the period may take any time.
-        for (Threshold threshold : space.scenario.thresholds().stream()
-                .filter(each -> !each.measure().needsRequests())
-                .toList()) {
-            String limit = "thresholds={%s: {limit: '%s', from: 1ns, until: 2ns}}"
-                    .formatted(threshold.name(), threshold.bound());
-            runWith(limit).ifPresent(result -> {
-                boolean isWarned = result.plan().caveats().stream()
-                        .anyMatch(warning -> warning.key().startsWith("thresholds"));
-                assertTrue(
-                        isWarned
-                                || result.thresholds().stream()
-                                        .allMatch(each -> each.verdict() == Verdict.INCONCLUSIVE
-                                                || each.value().matches("0\\D*|1ns")),
-                        limit);
-            });
+    /** The metrics of requests are omitted, because a request that is due in the period may take any time. */
+    private void emptyPeriodMeasuresNothing() {
+        for (Measure measure : Measure.LIMITED) {
+            if (!measure.needsRequests()
+                    && measure.unmetNeed(space.scenario.system(), space.scenario.workload())
+                            .isEmpty()) {
+                String limit = "thresholds={%s: {limit: '%s', from: 1ns, until: 2ns}}"
+                        .formatted(measure.word(), measure.unit().example());
+                runWith(limit).ifPresent(result -> assertTrue(measuresNothingOrWarns(result), limit));
+            }
         }
+    }
+
+    private static boolean measuresNothingOrWarns(RunResult result) {
+        return result.plan().caveats().stream()
+                        .anyMatch(warning -> warning.key().startsWith("thresholds."))
+                || result.thresholds().stream()
+                        .allMatch(each -> each.verdict() == Verdict.INCONCLUSIVE
+                                || each.value().matches("0\\D*|1ns"));
     }
 
     private void killingClientsLaterKeepsTheirOutage() {
@@ -147,10 +148,9 @@ record RunProperties(Workspace space) {
                 .map(faults -> runWith(
                         faults,
                         "hunt=false",
-                        "nemesis=none",
                         "warm-up=1s",
-                        "workload.clients=2",
-                        "workload.timeout=10s",
+                        "workload={name: %s, clients: 2, timeout: 10s}"
+                                .formatted(space.scenario.workload().provider().name()),
                         "thresholds={unavailable: {limit: '< 2s', until: 5500ms}}"))
                 .map(run -> run.flatMap(result -> result.thresholds().stream().findFirst())
                         .map(RunResult.Threshold::verdict))
@@ -162,7 +162,7 @@ record RunProperties(Workspace space) {
 
     private Optional<RunResult> runWith(String... overrides) {
         return WidenedScenario.read(space.text, overrides)
-                .map(scenario -> Runs.run(Subject.of(scenario, ""), new Seed(0), RunOptions.LEAN)
+                .map(scenario -> Runs.run(Subject.of(scenario, ""), new Seed(0), RunOptions.LEAN.keepGoing(true))
                         .result());
     }
 }

@@ -58,6 +58,10 @@ record ShrinkProperties(Workspace space, int seed, Result shrunk) {
                             <= shrunk.json().at("/before/" + size).asLong(),
                     "more " + size);
         }
+        boolean isRate = small().thresholds().stream()
+                .anyMatch(limit -> limit.label().equals(shrunk.field("check"))
+                        && !limit.measure().isLongest());
+        assertTrue(!isRate || small().duration() >= original().duration(), "a rate is measured over a shorter run");
         // A plan has one more nanosecond if a fault starts at the last instant.
         assertTrue(small().duration() <= original().duration() + 1, "longer");
     }

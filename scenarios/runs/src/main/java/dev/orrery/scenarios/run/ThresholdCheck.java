@@ -17,14 +17,11 @@ import dev.orrery.sim.system.LockStep;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The verdict of a threshold in a run, with the reasons to doubt a limit that is met. */
@@ -186,31 +183,18 @@ final class ThresholdCheck {
                 : null;
     }
 
-    /** Returns whether a latency would miss its upper limit if the matching requests had waited longer. */
+    /** Returns whether a latency would miss its upper limit if the matching requests had waited longer. One such request decides a mean. */
     private boolean isMissedIfEndless(List<Request> timed, Predicate<Request> cutShort) {
         if (!threshold.isUpperLimit() || timed.stream().noneMatch(cutShort)) {
             return false;
         }
-        // One endless request would decide every mean, so it waits only until the same operation succeeds again.
-        ToLongFunction<Request> end = threshold.measure() == Measure.MEAN ? nextSuccess() : request -> Long.MAX_VALUE;
-        List<Request> longer = timed.stream()
-                .map(request -> cutShort.test(request)
-                        ? request.ending(end.applyAsLong(request), request.outcome(), 0)
-                        : request)
-                .toList();
-        return !threshold.holds(
-                threshold.statistic(LatencyDistribution.of(longer)).orElseThrow());
-    }
 
-    private ToLongFunction<Request> nextSuccess() {
-        Map<String, NavigableSet<Long>> successes = new TreeMap<>();
-        Function<Request, NavigableSet<Long>> times =
-                request -> successes.computeIfAbsent(request.name(), name -> new TreeSet<>());
-        measured.ledger()
-                .only(Request::succeeded)
-                .sent()
-                .forEach(request -> times.apply(request).add(request.endedAt()));
-        return request -> Objects.requireNonNullElse(times.apply(request).ceiling(request.endedAt()), endedAt);
+        List<Request> longer = timed.stream()
+                .map(request -> cutShort.test(request) ? request.ending(Long.MAX_VALUE, request.outcome(), 0) : request)
+                .toList();
+        return threshold.measure() == Measure.MEAN
+                || !threshold.holds(
+                        threshold.statistic(LatencyDistribution.of(longer)).orElseThrow());
     }
 
     /** Selects the unfinished requests that had waited unusually long. A standby, which has a longer timeout, is meant to wait. */

@@ -371,7 +371,7 @@ class DueRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1s, INCONCLUSIVE", "5s, PASS"})
+    @CsvSource({"1us, FAIL", "1s, INCONCLUSIVE", "5s, INCONCLUSIVE"})
     void timeoutsDoNotLowerTheMeanBelowItsLimit(String limit, Verdict expected) {
         assertEquals(List.of(expected), verdicts(holderKilled("5s", "acquire-latency.mean: '< " + limit + "'")));
     }
