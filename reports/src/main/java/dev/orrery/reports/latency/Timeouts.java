@@ -7,12 +7,7 @@ import dev.orrery.sim.request.Request.Outcome;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Objects;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.IntToLongFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
 /** The requests of a log that waited long and got no response. As in a run, their durations are only lower bounds. */
@@ -51,17 +46,21 @@ final class Timeouts {
     }
 
     private boolean mayMiss(Threshold threshold) {
-        // One endless request would decide every mean, so it waits only until its endpoint succeeds again.
-        IntToLongFunction longer = threshold.measure() == Measure.MEAN ? untilNextSuccess() : request -> ENDLESS;
+
         boolean isOfAll = threshold.f().equals(Threshold.ALL_OPERATIONS);
         List<String> names = isOfAll ? List.of(threshold.f()) : List.copyOf(table.endpoints.keySet());
+        IntPredicate isLimited =
+                request -> isOfAll || names.get(table.endpoint(request)).equals(threshold.f());
+        if (threshold.measure() == Measure.MEAN) {
+            // One endless request decides a mean.
+            return IntStream.range(0, table.size()).filter(isLimited).anyMatch(this::timedOut);
+        }
         long untimed = IntStream.range(0, table.size())
-                .filter(request -> table.duration(request) < 0
-                        && (isOfAll || names.get(table.endpoint(request)).equals(threshold.f())))
+                .filter(isLimited)
+                .filter(request -> table.duration(request) < 0)
                 .count();
         List<String> missed = new ArrayList<>();
-        Grouping grouping = new Grouping(
-                table, request -> timedOut(request) ? longer.applyAsLong(request) : table.duration(request));
+        Grouping grouping = new Grouping(table, request -> timedOut(request) ? ENDLESS : table.duration(request));
         grouping.by(names, isOfAll ? request -> 0 : table::endpoint, (name, latencies) -> {
             if (!holds(threshold, latencies, untimed)) {
                 missed.add(name);
@@ -81,33 +80,5 @@ final class Timeouts {
 
     private boolean timedOut(int request) {
         return table.unanswered.get(request) && table.duration(request) > usualWait;
-    }
-
-    /** Keeps only the first success after each timeout, because a log may have millions of successes. */
-    private IntToLongFunction untilNextSuccess() {
-        Map<Integer, NavigableSet<Long>> timeouts = new TreeMap<>();
-        Map<Integer, NavigableSet<Long>> successes = new TreeMap<>();
-        table.unanswered.stream()
-                .filter(this::timedOut)
-                .forEach(request -> times(timeouts, request).add(end(request)));
-        table.forEach(request -> {
-            Long timeout = table.outcome(request) == Outcome.OK
-                    ? times(timeouts, request).floor(end(request))
-                    : null;
-            if (timeout != null
-                    && times(successes, request).subSet(timeout, end(request)).isEmpty()) {
-                times(successes, request).add(end(request));
-            }
-        });
-        return request -> Objects.requireNonNullElse(times(successes, request).ceiling(end(request)), table.last())
-                - table.start(request);
-    }
-
-    private NavigableSet<Long> times(Map<Integer, NavigableSet<Long>> byEndpoint, int request) {
-        return byEndpoint.computeIfAbsent(table.endpoint(request), endpoint -> new TreeSet<>());
-    }
-
-    private long end(int request) {
-        return table.start(request) + Math.max(0, table.duration(request));
     }
 }

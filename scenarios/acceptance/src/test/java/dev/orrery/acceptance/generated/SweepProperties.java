@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Properties;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.function.Executable;
@@ -127,8 +126,7 @@ final class SweepProperties {
         Part half = state(space.orrery("sweep", space.file, "--seeds", SEEDS / 2));
         Part stopped = new Part(state(whole).plan(), half.done(), half.tally(), Ending.TIME_LIMIT);
         Summary summary = new Summary(stopped);
-        int exitCode = Map.of(Verdict.PASS, 0, Verdict.FAIL, 1, Verdict.INCONCLUSIVE, 3)
-                .get(summary.verdict());
+        int exitCode = summary.verdict() == Verdict.PASS ? 0 : summary.verdict() == Verdict.FAIL ? 1 : 3;
         assertTrue(allowed(SEEDS / 2).contains(exitCode), "stopped sweep exits with " + exitCode);
         Path out = space.directory.resolve("resumed");
         assertDoesNotThrow(() -> SweepFolder.of(out, stopped.plan()).keep(summary));
