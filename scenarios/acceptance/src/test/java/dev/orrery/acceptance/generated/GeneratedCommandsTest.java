@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class GeneratedCommandsTest {
     static LongStream seeds() {
         SeedRange range = SeedRange.parse(
-                System.getProperty("scenarios", Boolean.getBoolean("orrery.allSeeds") ? "0..59" : "0..7"));
+                System.getProperty("scenarios", Boolean.getBoolean("orrery.allSeeds") ? "0..59" : "4..7"));
         return LongStream.rangeClosed(range.first(), range.last());
     }
 

@@ -1,7 +1,5 @@
-package dev.orrery.scenarios.seeds;
+package dev.orrery.scenarios.result;
 
-import dev.orrery.scenarios.result.RunOutcome;
-import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.List;
