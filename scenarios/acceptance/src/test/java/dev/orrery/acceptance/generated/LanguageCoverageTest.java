@@ -17,8 +17,8 @@ final class LanguageCoverageTest {
                 List.of(
                         "node.command",
                         "node.files",
+                        "dynamo-kv replicas",
                         "broadcast quiet",
-                        "controllers controllers",
                         "g-counter quiet",
                         "g-set quiet",
                         "kafka quiet",

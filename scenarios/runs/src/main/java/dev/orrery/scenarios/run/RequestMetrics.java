@@ -218,6 +218,15 @@ public final class RequestMetrics {
         timed.put(LatencyFigures.ALL, ledger.timed());
         Map<String, Long> shortest = new TreeMap<>();
         timed.forEach((name, own) -> shortestCutShort(own).ifPresent(nanos -> shortest.put(name, nanos)));
+        for (Request request : ledger.due()) {
+            // A stalled request is not timed until it is the slowest. The clients of a lock are meant to wait.
+            if (request.outcome() == Request.Outcome.IN_PROGRESS
+                    && lockStep(request.name()) == null
+                    && isUnusuallyLong(request.latency())) {
+                shortest.merge(request.name(), request.latency(), Math::min);
+                shortest.merge(LatencyFigures.ALL, request.latency(), Math::min);
+            }
+        }
         return shortest;
     }
 

@@ -6,6 +6,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.exhibit.Leadership;
@@ -127,9 +128,10 @@ public final class RunMetrics {
     /** Returns whether a latency depends on a request that was cut short. */
     private boolean isCapped(Metric metric, BigDecimal value) {
 
-        return RequestMetrics.shortestCutShort(timed(requests(metric).ledger(), metric.f()))
-                .filter(shortest -> metric.measure() == Measure.MEAN || shortest <= value.longValue())
-                .isPresent();
+        Long shortest = requests(metric)
+                .atLeastFrom()
+                .get(metric.f().equals(Threshold.ALL_OPERATIONS) ? LatencyFigures.ALL : metric.f());
+        return shortest != null && (metric.measure() == Measure.MEAN || shortest <= value.longValue());
     }
 
     long requestsUntil() {
