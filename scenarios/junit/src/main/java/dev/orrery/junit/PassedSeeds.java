@@ -98,7 +98,7 @@ final class PassedSeeds {
         }
     }
 
-    /** Throws an {@link AssertionError} unless a sweep with these runs would pass. Fewer seeds than the test asks for count as a shard. */
+    /** Throws an {@link AssertionError} unless a sweep with these runs would pass. Fewer seeds than the test asks for need not reach the goals. */
     synchronized void requirePass(boolean hasAllSeeds) {
         long shown = expect.equals(RunOutcome.PASS) ? 0 : seeds - cutShort;
         SeedCounts.Judgement judgement = new SeedCounts(
@@ -110,9 +110,9 @@ final class PassedSeeds {
                         inconclusive,
                         /* brokenChecks= */ 0,
                         seeds - idle.size(),
-                        neverSeen(goals),
+                        hasAllSeeds ? neverSeen(goals) : List.of(),
                         neverSeen(successes))
-                .judge(hasAllSeeds ? Verdict.FAIL : Verdict.PASS);
+                .judge(Verdict.FAIL);
         if (judgement.verdict() != Verdict.PASS) {
             throw new AssertionError(String.join("; ", judgement.reasons())
                     + idle.entrySet().stream()
