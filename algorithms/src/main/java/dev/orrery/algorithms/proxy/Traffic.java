@@ -7,6 +7,7 @@ import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +97,7 @@ final class Traffic implements Observer {
         List<Entry> measured =
                 to(backend).stream().filter(entry -> entry.sentAt >= from).toList();
         if (measured.isEmpty()) {
-            return new BackendLoad(backend.name(), 0, 0, 0, 0, 0, 0, 0, 0);
+            return new BackendLoad(backend.name(), 0, 0, 0, 0, 0, 0, 0, 0, null);
         }
         LatencyDistribution latencies = LatencyDistribution.of(measured.stream().mapToLong(entry -> entry.nanos));
         return new BackendLoad(
@@ -108,7 +109,13 @@ final class Traffic implements Observer {
                 count(measured, Lookup.MISS),
                 latencies.mean(),
                 latencies.median(),
-                latencies.quantile(0.99));
+                latencies.quantile(0.99),
+                measured.stream()
+                        .filter(entry -> (entry.hasFailed || entry.isUnfinished)
+                                && entry.nanos >= Math.max(Outages.MIN_NANOS, latencies.median()))
+                        .map(entry -> entry.nanos)
+                        .min(Long::compare)
+                        .orElse(null));
     }
 
     private static long count(List<Entry> attempts, Lookup lookup) {

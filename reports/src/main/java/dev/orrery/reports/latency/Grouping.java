@@ -44,7 +44,8 @@ final class Grouping {
                     new RequestCounts(tally.ok, 0, tally.failed, tally.unknown, 0, 0, 0),
                     latencies.count() == 0 ? null : LatencyFigures.of(name, latencies),
                     latencies.count() == 0 ? 0 : latencies.quantile(0.95),
-                    tally.busy));
+                    tally.busy,
+                    tally.atLeastFrom));
         }
         return groups;
     }
@@ -55,6 +56,7 @@ final class Grouping {
         long failed;
         long unknown;
         double busy;
+        long atLeastFrom = Long.MAX_VALUE;
         int timedSuccesses;
         int withDuration;
 
@@ -70,6 +72,7 @@ final class Grouping {
             busy += (double) Math.max(0, durations.applyAsLong(request));
             if (durations.applyAsLong(request) >= 0) {
                 withDuration++;
+                atLeastFrom = table.timedOut(request) ? Math.min(atLeastFrom, table.duration(request)) : atLeastFrom;
                 timedSuccesses += table.outcome(request) == Outcome.OK ? 1 : 0;
             }
         }

@@ -128,7 +128,8 @@ public final class LogAnalysis {
                 sent.counts().plus(new RequestCounts(0, 0, 0, 0, dropped, 0, 0)),
                 sent.latency(),
                 sent.p95(),
-                sent.busyNanos());
+                sent.busyNanos(),
+                sent.atLeastFrom());
         servers = servers(table, grouping);
         errors = table.errors.entrySet().stream()
                 .map(error -> new ErrorCount(

@@ -147,7 +147,7 @@ public record LogComparison(LogAnalysis before, LogAnalysis after) {
     }
 
     private static RequestGroup absent(RequestGroup group) {
-        return new RequestGroup(group.name(), RequestCounts.NONE, null, 0, 0);
+        return new RequestGroup(group.name(), RequestCounts.NONE, null, 0, 0, Long.MAX_VALUE);
     }
 
     private Table totals() {

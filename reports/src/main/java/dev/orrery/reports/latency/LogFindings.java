@@ -47,7 +47,10 @@ record LogFindings(LogAnalysis log) {
                 log.total.latency() == null
                         ? "The log has " + Format.count(log.total.requests(), "request") + ", but no known latencies."
                         : "The median latency was " + log.total.text(LatencyFigures::p50)
-                                + ", and 99% of the requests took at most " + log.total.text(LatencyFigures::p99)
+                                + (log.total.latency().p99() >= log.total.atLeastFrom()
+                                        ? ", and the p99 was "
+                                        : ", and 99% of the requests took at most ")
+                                + log.total.text(LatencyFigures::p99)
                                 + "."));
         if (log.total.errors() == 0 && log.hasAllFailures()) {
             findings.add(new Finding(0, "No request ended with an error."));

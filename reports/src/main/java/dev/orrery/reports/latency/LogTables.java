@@ -41,7 +41,7 @@ record LogTables(LogAnalysis log, int maxRows) {
                 .column("p95", RequestGroup::p95Text)
                 .column("p99", group -> group.text(LatencyFigures::p99))
                 .column("max", group -> group.text(LatencyFigures::max))
-                .column("mean", group -> group.text(LatencyFigures::mean))
+                .column("mean", RequestGroup::meanText)
                 .build("endpoints", "Endpoints");
     }
 

@@ -3,9 +3,9 @@ package dev.orrery.reports.latency;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.request.RequestCounts;
-import dev.orrery.sim.time.Durations;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param latency null if no request counts towards the latency
  * @param p95 in nanoseconds, if there is a latency
  * @param busyNanos the sum of all durations
+ * @param atLeastFrom the shortest duration of a request that timed out, in nanoseconds; {@link Long#MAX_VALUE} if there is none
  */
 record RequestGroup(
-        String name, RequestCounts counts, @Nullable LatencyFigures latency, long p95, double busyNanos) {
+        String name,
+        RequestCounts counts,
+        @Nullable LatencyFigures latency,
+        long p95,
+        double busyNanos,
+        long atLeastFrom) {
     long requests() {
         return counts.due();
     }
@@ -39,7 +45,13 @@ record RequestGroup(
 
     /** Returns a latency with its unit, or a dash. */
     String text(ToLongFunction<LatencyFigures> statistic) {
-        return latency == null ? "-" : Durations.brief(statistic.applyAsLong(latency));
+        return latency == null
+                ? "-"
+                : new Measured(statistic.applyAsLong(latency), statistic.applyAsLong(latency) >= atLeastFrom).text();
+    }
+
+    String meanText() {
+        return latency == null ? "-" : new Measured(latency.mean(), latency.max() >= atLeastFrom).text();
     }
 
     String p95Text() {

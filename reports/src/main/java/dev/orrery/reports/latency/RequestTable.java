@@ -90,6 +90,8 @@ public final class RequestTable {
     final List<FileOverlaps.Range> files = new ArrayList<>();
     /** The unsuccessful requests without an HTTP or gRPC status. Their clients may have stopped waiting. */
     final BitSet unanswered = new BitSet();
+    /** The nanoseconds beyond which such a request has timed out; negative until they are needed. */
+    private long longWait = -1;
 
     /** The number of requests that are omitted, because they were making normal progress at the end of their file. */
     long inProgress;
@@ -311,5 +313,14 @@ public final class RequestTable {
 
     private Result result(int request) {
         return results.get(blocks[request / BLOCK].results[request % BLOCK]);
+    }
+
+    /** Returns whether a request waited long and got no response. Call this only once the table is complete. */
+    boolean timedOut(int request) {
+        if (!unanswered.get(request)) {
+            return false;
+        }
+        longWait = longWait < 0 ? usualWait(2) : longWait;
+        return duration(request) > longWait;
     }
 }

@@ -15,13 +15,7 @@ final class Timeouts {
     /** A duration in nanoseconds that exceeds every limit. */
     private static final long ENDLESS = Long.MAX_VALUE / 4;
 
-    private final RequestTable table;
-    private final long usualWait;
-
-    private Timeouts(RequestTable table) {
-        this.table = table;
-        usualWait = table.usualWait(2);
-    }
+    private Timeouts() {}
 
     /** Returns whether a latency would miss its upper limit if these requests had waited longer. */
     static boolean mayMiss(Threshold threshold, RequestTable table) {
@@ -29,7 +23,7 @@ final class Timeouts {
                 && threshold.isUpperLimit()
                 && (!table.unanswered.isEmpty()
                         || table.sources.stream().anyMatch(source -> source.withoutDuration() > 0))
-                && new Timeouts(table).mayMiss(threshold);
+                && isMissedIfEndless(threshold, table);
     }
 
     /** Counts the requests that took longer than the shortest unknown outcome of at least some nanoseconds. */
@@ -45,22 +39,21 @@ final class Timeouts {
                 .count();
     }
 
-    private boolean mayMiss(Threshold threshold) {
-
+    private static boolean isMissedIfEndless(Threshold threshold, RequestTable table) {
         boolean isOfAll = threshold.f().equals(Threshold.ALL_OPERATIONS);
         List<String> names = isOfAll ? List.of(threshold.f()) : List.copyOf(table.endpoints.keySet());
         IntPredicate isLimited =
                 request -> isOfAll || names.get(table.endpoint(request)).equals(threshold.f());
         if (threshold.measure() == Measure.MEAN) {
             // One endless request decides a mean.
-            return IntStream.range(0, table.size()).filter(isLimited).anyMatch(this::timedOut);
+            return IntStream.range(0, table.size()).filter(isLimited).anyMatch(table::timedOut);
         }
         long untimed = IntStream.range(0, table.size())
                 .filter(isLimited)
                 .filter(request -> table.duration(request) < 0)
                 .count();
         List<String> missed = new ArrayList<>();
-        Grouping grouping = new Grouping(table, request -> timedOut(request) ? ENDLESS : table.duration(request));
+        Grouping grouping = new Grouping(table, request -> table.timedOut(request) ? ENDLESS : table.duration(request));
         grouping.by(names, isOfAll ? request -> 0 : table::endpoint, (name, latencies) -> {
             if (!holds(threshold, latencies, untimed)) {
                 missed.add(name);
@@ -76,9 +69,5 @@ final class Timeouts {
         }
         double fraction = threshold.quantile().doubleValue() * (1 + untimed / (double) latencies.count());
         return fraction <= 1 && threshold.holds(BigDecimal.valueOf(latencies.quantile(fraction)));
-    }
-
-    private boolean timedOut(int request) {
-        return table.unanswered.get(request) && table.duration(request) > usualWait;
     }
 }

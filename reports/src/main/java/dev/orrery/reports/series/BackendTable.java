@@ -4,15 +4,13 @@ import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.CapacityFigures;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.exhibit.BackendLoad;
-import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.function.ToLongFunction;
 
 /** The table of a load balancer's servers, for the summary and the HTML report. */
 public final class BackendTable {
@@ -35,9 +33,9 @@ public final class BackendTable {
         if (hitRate(capacity.backends()).isPresent()) {
             table.column("hit rate", server -> hitRate(List.of(server)).orElse(NONE));
         }
-        table.column("mean", latency(BackendLoad::meanNanos));
-        table.column("p50", latency(BackendLoad::p50Nanos));
-        table.column("p99", latency(BackendLoad::p99Nanos));
+        table.column("mean", server -> latency(server, server.meanNanos(), Long.MAX_VALUE));
+        table.column("p50", server -> latency(server, server.p50Nanos(), server.p50Nanos()));
+        table.column("p99", server -> latency(server, server.p99Nanos(), server.p99Nanos()));
         return table.build("backends", "Servers");
     }
 
@@ -46,7 +44,9 @@ public final class BackendTable {
         return BackendLoad.hitPercent(servers).map(percent -> String.format(Locale.ROOT, "%.1f%%", percent));
     }
 
-    private static Function<BackendLoad, String> latency(ToLongFunction<BackendLoad> nanos) {
-        return server -> server.requests() == 0 ? NONE : Durations.brief(nanos.applyAsLong(server));
+    /** Formats a statistic, given the longest wait that it depends on. */
+    private static String latency(BackendLoad server, long nanos, long longest) {
+        Long cutShort = server.atLeastFrom();
+        return server.requests() == 0 ? NONE : new Measured(nanos, cutShort != null && longest >= cutShort).text();
     }
 }

@@ -67,14 +67,9 @@ final class PassedSeeds {
     synchronized void add(Trial trial, @Nullable AssertionError idleError) {
         if (idleError != null) {
             cutShort++;
-            inconclusive += Objects.requireNonNull(trial.last())
-                                    .run()
-                                    .result()
-                                    .outcome()
-                                    .verdict()
-                            == Verdict.INCONCLUSIVE
-                    ? 1
-                    : 0;
+            RunOutcome outcome =
+                    Objects.requireNonNull(trial.last()).run().result().outcome();
+            inconclusive += outcome.verdict() == Verdict.INCONCLUSIVE ? 1 : 0;
             idle.put(trial.seed().brief(), String.valueOf(idleError.getMessage()));
         }
         if (seeds++ == 0) {

@@ -204,6 +204,7 @@ public final class Summary {
      * @param name the name of the measured value, such as {@code op-latency.p99}
      * @param limit the limit as in the scenario, such as {@code < 500ms}
      * @param seeds the number of runs with a value
+     * @param unknown the number of runs that did not pass and have no value
      * @param missed the number of runs that missed the limit
      * @param median the median value, of three digits
      * @param worst the worst value
@@ -213,21 +214,24 @@ public final class Summary {
             String name,
             String limit,
             long seeds,
+            long unknown,
             long missed,
             String median,
             String worst,
             long worstSeed,
             boolean medianAtLeast,
             boolean worstAtLeast) {
-        /** Returns whether all runs with a value met the limit. */
+        /** Returns whether all runs met the limit. */
         public Verdict verdict() {
-            return missed == 0 ? Verdict.PASS : Verdict.FAIL;
+            return missed > 0 ? Verdict.FAIL : unknown > 0 ? Verdict.INCONCLUSIVE : Verdict.PASS;
         }
 
         /** Returns the words that follow the name. */
         public String words() {
             return (missed == 0 ? "met by " : "missed by " + Counted.grouped(missed) + " of ")
-                    + Counted.of(seeds, "seed") + "; median " + (medianAtLeast ? ">=" : "") + median + ", worst "
+                    + Counted.of(seeds, "seed")
+                    + (unknown == 0 ? "; median " : ", unknown in " + Counted.grouped(unknown) + "; known median ")
+                    + (medianAtLeast ? ">=" : "") + median + ", worst "
                     + (worstAtLeast ? ">=" : "") + worst + " with seed "
                     + new Seed(worstSeed).brief() + "; limit " + limit;
         }
@@ -240,13 +244,18 @@ public final class Summary {
                         row.name,
                         row.limit,
                         row.runs(),
+                        unknown(row),
                         row.missed,
                         row.brief(row.median().value()),
                         row.worstText(),
                         row.worstSeed,
                         row.median().atLeast(),
-                        row.atLeastFrom != null))
+                        row.atLeastFrom != null || (unknown(row) > 0 && row.limit.startsWith("<"))))
                 .toList();
+    }
+
+    private long unknown(ThresholdTable.Row row) {
+        return seeds() - Math.max(passed(), row.runs());
     }
 
     /** Returns the number of runs in which each thing happened. */

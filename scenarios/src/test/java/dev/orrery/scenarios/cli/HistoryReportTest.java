@@ -38,10 +38,11 @@ final class HistoryReportTest {
         Outcome outcome = report("op,type,process,time_ms/" + rows + "read,invoke,1,30000/read,fail,1,30900");
 
         assertTrue(outcome.out().contains("100 ok, 1 failed"), outcome::toString);
-        assertTrue(outcome.out().contains("51ms  91ms  96ms  100ms  900ms  58.9ms"), outcome::out);
+        assertTrue(outcome.out().contains("51ms  91ms  96ms  100ms  >=900ms  >=58.9ms"), outcome::out);
         assertTrue(
                 Files.readAllLines(folder.resolve("out/charts/percentiles.csv")).contains("read,50,50"));
-        assertTrue(Files.readString(folder.resolve("out/report.html")).contains("p50 51ms, p95 96ms, p99.9 900ms"));
+        assertTrue(
+                Files.readString(folder.resolve("out/report.html")).contains("p50 51ms, p95 96ms, p99.9 &gt;=900ms"));
         PlotFiles.pngProblem().ifPresent(Assumptions::abort);
         assertTrue(Files.exists(folder.resolve("out/charts/latency.png")));
     }

@@ -3,6 +3,7 @@ package dev.orrery.sim.exhibit;
 import java.util.List;
 import java.util.Optional;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests that the proxies of a load balancer sent to one server. Each retry counts as a request. Latencies are measured at the proxy,
@@ -13,6 +14,7 @@ import org.apiguardian.api.API;
  * @param unfinished the number of requests that were still waiting at the end of the run, or when their proxy crashed
  * @param hits the number of responses from the server's cache
  * @param misses the number of responses whose key was not in the cache; 0 without a cache
+ * @param atLeastFrom the shortest unusually long wait without a response, in nanoseconds; null if there is none
  */
 @API(status = API.Status.INTERNAL)
 public record BackendLoad(
@@ -24,7 +26,8 @@ public record BackendLoad(
         long misses,
         long meanNanos,
         long p50Nanos,
-        long p99Nanos) {
+        long p99Nanos,
+        @Nullable Long atLeastFrom) {
     /** The name of the {@link Exhibit.Curves} with the number of proxies that exclude each server, which the timeline also shows. */
     public static final String EXCLUDED = "excluded-servers";
 

@@ -44,7 +44,8 @@ final class BalanceJson {
             keys.key("misses", BackendLoad::misses, NUMBER),
             keys.key("meanNanos", BackendLoad::meanNanos, NUMBER),
             keys.key("p50Nanos", BackendLoad::p50Nanos, NUMBER),
-            keys.key("p99Nanos", BackendLoad::p99Nanos, NUMBER)));
+            keys.key("p99Nanos", BackendLoad::p99Nanos, NUMBER),
+            keys.optional("atLeastFrom", BackendLoad::atLeastFrom, NUMBER)));
 
     static final Codec<LoadBalance> BALANCE = object(BalanceJson::balance);
 
