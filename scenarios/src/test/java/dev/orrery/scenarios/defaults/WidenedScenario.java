@@ -2,6 +2,7 @@ package dev.orrery.scenarios.defaults;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
@@ -16,12 +17,18 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SystemProvider.EventType;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -122,7 +129,7 @@ public final class WidenedScenario {
         if (!events.isEmpty() && random.below(3) == 0) {
             add("goals: [" + random.pick(events).name() + "]");
         }
-        Optional<RunResult> result = smallRun(random.below(4));
+        Optional<RunResult> result = smallRun(random.below(2) == 0 ? random.below(4) : makeBorderline());
         List<CheckVerdict> checks = result.map(RunResult::checks).orElse(List.of());
         List<CheckVerdict> failed =
                 checks.stream().filter(check -> check.verdict() == Verdict.FAIL).toList();
@@ -130,6 +137,32 @@ public final class WidenedScenario {
             add("expect: " + random.pick(failed.isEmpty() ? checks : failed).name());
         }
         return result.isPresent();
+    }
+
+    /** Moves the end of the run or a limit so that only the worst of the first seeds fails, and returns a seed to examine. Commands most often disagree about rare failures. */
+    private long makeBorderline() {
+        List<RunResult> runs = LongStream.range(0, 4)
+                .mapToObj(this::smallRun)
+                .takeWhile(Optional::isPresent)
+                .map(Optional::get)
+                .toList();
+        NavigableMap<Long, Long> failures = new TreeMap<>();
+        for (RunResult run : runs) {
+            run.checks().stream()
+                    .filter(check -> check.verdict() == Verdict.FAIL)
+                    .map(CheckVerdict::at)
+                    .filter(Objects::nonNull)
+                    .forEach(at -> failures.put(at, run.source().seed().value()));
+        }
+        if (!failures.isEmpty() && random.below(2) == 0 && add("duration: " + (failures.firstKey() + 1) + "ns")) {
+            return failures.firstEntry().getValue();
+        }
+        runs.stream()
+                .flatMap(run -> Measure.ANSWERED.of(run.requests().counts()).stream())
+                .min(BigDecimal::compareTo)
+                .ifPresent(
+                        worst -> add("thresholds: {answered: '> %s%%'}".formatted(worst.setScale(2, RoundingMode.UP))));
+        return 0;
     }
 
     private Optional<RunResult> smallRun(long seed) {

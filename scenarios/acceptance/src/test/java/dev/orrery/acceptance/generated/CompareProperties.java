@@ -46,11 +46,14 @@ final class CompareProperties {
 
     CompareProperties(Workspace space, long seed) throws IOException {
         this.space = space;
-        String change =
-                space.text.contains("mutant") ? "system.options.mutant=none" : new RandomStream(seed).pick(CHANGES);
+        String change = space.text.contains("mutant")
+                ? "system.options.mutant=none"
+                : space.text.contains("expect") ? "faults=[]" : new RandomStream(seed).pick(CHANGES);
         variant = write(
                 "variant.yaml",
-                WidenedScenario.read(space.text, change, "description=variant").orElse(described("variant")));
+                WidenedScenario.read(
+                                space.text, change, seed / 4 % 2 == 0 ? CHANGES.get(0) : change, "description=variant")
+                        .orElse(described("variant")));
         pair = space.orrery("compare", space.file, variant, "--seeds", SEEDS, "--json");
         result = pair.json().at("/variants/0");
     }
