@@ -62,10 +62,10 @@ final class WriteAudit implements Observer {
         };
     }
 
-    /** Returns the latest comparison; null if the servers have not been readable recently. */
+    /** Returns the latest comparison; null if it found no loss, and the servers have not been readable recently. */
     @Nullable
     Finding finding() {
-        return latest != null && now() - latest.at() <= MAX_AGE_NANOS ? latest : null;
+        return latest != null && (latest.lost() > 0 || now() - latest.at() <= MAX_AGE_NANOS) ? latest : null;
     }
 
     private long now() {

@@ -89,6 +89,9 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
                     if (!isRight(add, counts.values())) {
                         wrong.add(add);
                     }
+                } else if (counts.values().stream()
+                        .anyMatch(list -> list.getOrDefault(String.valueOf(add.input()), 0L) > 1)) {
+                    wrong.add(add);
                 }
             }
         }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.sim.check.CheckResult;
+import dev.orrery.sim.history.History;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
@@ -98,5 +100,15 @@ final class ExactlyOnceTest {
     @Test
     void missingPaymentFails() {
         assertFails(0, " is once in shop, not in payment; add #");
+    }
+
+    @Test
+    void duplicateOfAnOpenAddFails() {
+        History history = new History();
+        history.invoke(0, "add", null, 1L, 0, 0);
+        history.ok(history.invoke(1, "read", "orders", null, 1, 1), List.of(1L, 1L), 2);
+        assertEquals(
+                CheckResult.Outcome.FAIL,
+                new ExactlyOnce(List.of("orders")).check(history).outcome());
     }
 }

@@ -88,7 +88,7 @@ public final class Convergence implements HistoryCheck {
     private static Map<String, Operation> lastChanges(History history) {
         Map<String, Operation> changes = new TreeMap<>();
         for (Operation operation : history.operations()) {
-            if (!operation.f().equals("read")) {
+            if (!operation.f().equals("read") && operation.outcome() != Operation.Outcome.FAIL) {
                 changes.put(String.valueOf(operation.key()), operation);
             }
         }

@@ -60,4 +60,15 @@ final class ConvergenceTest {
     void runThatEndedTooSoonIsInconclusive() {
         assertEquals(Outcome.INCONCLUSIVE, check(54 * SECOND).outcome());
     }
+
+    @Test
+    void failedWriteExcusesNoDifference() {
+        History history = new History();
+        history.fail(history.invoke(0, "write", 1L, 7L, 58 * SECOND, 58 * SECOND), "refused", 59 * SECOND);
+        assertEquals(
+                Outcome.FAIL,
+                new Convergence(0, 5 * SECOND, 60 * SECOND, List.of(new Disagreement("1", "differs")))
+                        .check(history)
+                        .outcome());
+    }
 }

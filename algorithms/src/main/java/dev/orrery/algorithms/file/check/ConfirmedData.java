@@ -181,7 +181,7 @@ public final class ConfirmedData implements HistoryCheck {
                         name,
                         Counted.of(confirmations, "acknowledged " + confirmation) + ", "
                                 + Counted.of(reads, "later read") + " of that data")
-                .notExercisedIf(confirmations == 0, "no " + confirmation + " was acknowledged")
+                .notExercisedIf(confirmations == 0, "no " + confirmation + " of a known path was acknowledged")
                 .notExercisedIf(reads == 0, "no file was read after its " + confirmation);
     }
 
@@ -300,7 +300,8 @@ public final class ConfirmedData implements HistoryCheck {
     /** Describes the first confirmed bytes that a read did not find; null if it found all. */
     private static @Nullable String difference(Operation read, Known expected) {
         if (read.output() instanceof Keyword error) {
-            boolean isMissing = expected.contents.range(0, ENDLESS).stream().anyMatch(part -> part.piece() != UNKNOWN);
+            boolean isMissing = expected.contents.length() == 0
+                    || expected.contents.range(0, ENDLESS).stream().anyMatch(part -> part.piece() != UNKNOWN);
             return isMissing ? sentence(read, expected, "failed with " + error, "The file existed") : null;
         }
         Contents found = contents(read.output());

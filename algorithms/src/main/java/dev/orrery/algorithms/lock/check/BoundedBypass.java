@@ -72,8 +72,7 @@ public final class BoundedBypass implements HistoryCheck {
     }
 
     private static boolean waits(Operation operation) {
-        return operation.f().equals("acquire")
-                && (operation.outcome() == Outcome.OK || operation.outcome() == Outcome.FAIL);
+        return operation.f().equals("acquire") && operation.outcome() != Outcome.INFO;
     }
 
     private long passes(Map.Entry<Integer, Long> other) {

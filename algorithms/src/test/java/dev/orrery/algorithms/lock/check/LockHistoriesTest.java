@@ -28,8 +28,7 @@ final class LockHistoriesTest {
         enter(request("c2"));
         enter(request("c2"));
         CheckResult result = new BoundedBypass(1).check(history);
-        // Requests that are never granted are left to other checks.
-        assertEquals(Outcome.PASS, result.outcome(), result.message());
+        assertEquals(Outcome.FAIL, result.outcome(), result.message());
         enter(first);
         assertEquals(Outcome.FAIL, new BoundedBypass(1).check(history).outcome());
         assertEquals(

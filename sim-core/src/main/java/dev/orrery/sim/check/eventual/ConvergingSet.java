@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Convergence of a replicated set. An element that some operation removes may be missing, but must have been added. */
+/** Convergence of a replicated set. A removed element may be missing or present, unless the same client added it again. */
 final class ConvergingSet implements EventualProperty {
     private static final int MAX_SHOWN = 5;
 
@@ -26,14 +26,16 @@ final class ConvergingSet implements EventualProperty {
     @Override
     public Finding check(ObjectHistory object) {
         Map<Object, List<Interval>> adds = new LinkedHashMap<>();
-        Set<Object> removed = new LinkedHashSet<>();
+        Map<Object, List<Interval>> removed = new LinkedHashMap<>();
         for (Interval interval : object.operations()) {
             Operation operation = interval.operation();
             switch (operation.f()) {
                 case "add", "broadcast" ->
                     adds.computeIfAbsent(element(operation), element -> new ArrayList<>())
                             .add(interval);
-                case "remove" -> removed.add(element(operation));
+                case "remove" ->
+                    removed.computeIfAbsent(element(operation), element -> new ArrayList<>())
+                            .add(interval);
                 case "read" -> {}
                 default ->
                     throw new IllegalArgumentException("operation " + operation.index() + " is a " + operation.f()
@@ -53,7 +55,7 @@ final class ConvergingSet implements EventualProperty {
     }
 
     private static Finding checkFinalReads(
-            ObjectHistory object, Map<Object, List<Interval>> adds, Set<Object> removed) {
+            ObjectHistory object, Map<Object, List<Interval>> adds, Map<Object, List<Interval>> removed) {
         ObjectHistory.FinalReads finals = object.finalReads(ConvergingSet::isRead);
         Set<Object> held = new LinkedHashSet<>();
         for (Interval read : finals.reads()) {
@@ -61,10 +63,14 @@ final class ConvergingSet implements EventualProperty {
             List<Operation> missing = new ArrayList<>();
             for (Map.Entry<Object, List<Interval>> add : adds.entrySet()) {
                 Interval acknowledged = add.getValue().stream()
-                        .filter(interval -> interval.precedes(read))
+                        .filter(interval -> interval.precedes(read)
+                                && removed.getOrDefault(add.getKey(), List.of()).stream()
+                                        .allMatch(removal -> removal.precedes(interval)
+                                                && removal.operation().process()
+                                                        == interval.operation().process()))
                         .findFirst()
                         .orElse(null);
-                if (acknowledged != null && !removed.contains(add.getKey())) {
+                if (acknowledged != null) {
                     held.add(add.getKey());
                     if (!found.contains(add.getKey())) {
                         missing.add(acknowledged.operation());

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -179,9 +180,21 @@ final class OrderedLogs implements EventualProperty {
         Finding.@Nullable Broken broken(List<Operation> failed) {
             Map<Object, Integer> sends = new LinkedHashMap<>();
             sent.forEach(message -> sends.merge(message.value(), 1, Integer::sum));
+            Map<Object, LogMessage> firstSends = new LinkedHashMap<>();
+            sent.forEach(message -> firstSends.putIfAbsent(message.value(), message));
             for (LogMessage message : polled) {
-                if (!sends.containsKey(message.value())) {
+                LogMessage send = firstSends.get(message.value());
+                if (send == null) {
                     return foreign(message, failed);
+                }
+                if (isAcknowledged(message)
+                        && send.operation().invokedAt() > message.operation().completedAt()) {
+                    return broken(
+                            Anomaly.FUTURE_READ,
+                            OperationText.nameAndClient(message.operation()) + " found "
+                                    + OperationText.value(message.value()) + " before it was sent",
+                            message,
+                            send);
                 }
             }
             Map<Object, List<LogMessage>> places = new LinkedHashMap<>();
@@ -293,6 +306,7 @@ final class OrderedLogs implements EventualProperty {
     static final class ClientOrder {
         private final ObjectHistory object;
         private final Map<String, OrderedLogs.Log> logs;
+        private final Set<Integer> assigned = new TreeSet<>();
         private final boolean areSubscribed;
 
         ClientOrder(ObjectHistory object, Map<String, OrderedLogs.Log> logs) {
@@ -313,6 +327,10 @@ final class OrderedLogs implements EventualProperty {
                 Map<String, LogMessage> polled =
                         lastPolled.computeIfAbsent(operation.process(), process -> new LinkedHashMap<>());
                 if (operation.f().equals("assign") || operation.f().equals("subscribe")) {
+                    assigned.remove(operation.process());
+                    if (operation.f().equals("assign")) {
+                        assigned.add(operation.process());
+                    }
                     sent.keySet().retainAll(LogMessage.assigned(operation));
                     polled.keySet().retainAll(LogMessage.assigned(operation));
                 } else if (interval.isAnswered()) {
@@ -331,7 +349,10 @@ final class OrderedLogs implements EventualProperty {
             for (LogMessage message : messages) {
                 LogMessage before = message.offset() == null ? null : last.put(message.log(), message);
                 boolean isKnown = before != null
-                        && !(arePolled && areSubscribed && !before.operation().equals(message.operation()));
+                        && !(arePolled
+                                && areSubscribed
+                                && !assigned.contains(message.operation().process())
+                                && !before.operation().equals(message.operation()));
                 if (isKnown && before != null) {
                     Finding.Broken broken = compared(before, message, arePolled);
                     if (broken != null) {

@@ -59,18 +59,21 @@ final class QueueDelivery implements EventualProperty {
             int delivered = Math.min(certain.size(), taken.getOrDefault(enqueue.getKey(), 0));
             certain.subList(delivered, certain.size()).forEach(interval -> lost.add(interval.operation()));
         }
+        Interval emptied = emptied(object);
         List<Operation> unknown = object.operations().stream()
-                .filter(interval -> !interval.isAnswered())
+                .filter(interval -> !interval.isAnswered() && (emptied == null || !emptied.precedes(interval)))
                 .map(Interval::operation)
                 .filter(QueueDelivery::isTake)
                 .toList();
-        boolean mayBeTaken = lost.size() <= unknown.size() || unknown.stream().anyMatch(QueueDelivery::isDrain);
-        if (lost.isEmpty() || (mayBeTaken && !unknown.isEmpty())) {
-            return new Finding.Kept(acknowledged);
+        if (lost.size() <= unknown.size()) {
+            return new Finding.Kept(acknowledged - lost.size());
+        }
+        if (unknown.stream().anyMatch(QueueDelivery::isDrain)) {
+            return new Finding.Undecided(
+                    "a drain with an unknown outcome may have taken the " + Counted.of(lost.size(), "missing value"));
         }
         List<Object> values =
                 lost.stream().map(Operation::input).map(Object.class::cast).toList();
-        Interval emptied = emptied(object);
         if (emptied == null) {
             return new Finding.Undecided(OperationText.list(values)
                     + " was never dequeued, but the queue was not drained after the last enqueue, so it"

@@ -13,10 +13,11 @@ import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,7 @@ final class StaleReads implements HistoryCheck {
     static final String DESCRIPTION =
             "A transaction sees every write that was acknowledged before it started, unless a later"
                     + " write has replaced it. A violation means that a client read a stale value. Checks list and"
-                    + " register transactions.";
+                    + " register transactions. The value of a write with an unknown outcome is never stale.";
 
     private static final int NONE = -1;
 
@@ -74,7 +75,7 @@ final class StaleReads implements HistoryCheck {
             for (int micro : micros) {
                 if (log.kind(micro) == Kind.READ
                         && log.isCommitted(log.transactionOf(micro))
-                        && !readsOwn(log, micro)) {
+                        && (versions.isList || !readsOwn(log, micro))) {
                     reads++;
                     followsWrite |= versions.confirmedBefore(log.invokedAt(log.transactionOf(micro))) > 0;
                     int missed = versions.missedBy(micro);
@@ -125,10 +126,11 @@ final class StaleReads implements HistoryCheck {
         private final Map<@Nullable Object, Integer> places = new LinkedHashMap<>();
 
         private final boolean isList;
+        private List<?> longest = List.of();
 
         Versions(TransactionLog log, List<Integer> micros) {
             this.log = log;
-            List<?> longest = List.of();
+
             boolean hasAppends = false;
             for (int micro : micros) {
                 hasAppends |= log.kind(micro) == Kind.APPEND;
@@ -169,10 +171,15 @@ final class StaleReads implements HistoryCheck {
             Object value = log.value(read);
             if (isList) {
                 List<?> found = value instanceof List<?> list ? list : List.of();
-                boolean isThere = order(expected) < found.size()
-                        || found.stream()
-                                .anyMatch(each -> Objects.equals(TransactionLog.normalize(each), log.value(expected)));
-                return isThere ? NONE : expected;
+                if (found.equals(longest.subList(0, found.size())) && order(expected) < found.size()) {
+                    return NONE;
+                }
+                Set<@Nullable Object> elements = new LinkedHashSet<>();
+                found.forEach(each -> elements.add(TransactionLog.normalize(each)));
+                return Stream.concat(Stream.of(expected), confirmed.stream().limit(count))
+                        .filter(write -> !elements.contains(log.value(write)))
+                        .findFirst()
+                        .orElse(NONE);
             }
             // The value of an unconfirmed write may be newer than all others.
             Integer foundAt = value == null ? Integer.valueOf(NONE) : places.get(value);

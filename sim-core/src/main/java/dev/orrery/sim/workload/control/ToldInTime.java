@@ -7,8 +7,10 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.time.Durations;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,10 +30,9 @@ final class ToldInTime implements HistoryCheck {
         this.withinNanos = withinNanos;
     }
 
-    /** A client that watches a key, and the oldest confirmed write that it was not told of. */
+    /** A client that watches a key, and the confirmed writes that it was not told of, the oldest first. */
     private static final class Watcher {
-        @Nullable
-        Operation untold;
+        final Deque<Operation> untold = new ArrayDeque<>();
 
         /** The answers since then that nothing had changed. */
         int silent;
@@ -74,8 +75,7 @@ final class ToldInTime implements HistoryCheck {
             } else if (!event.invocation()
                     && operation.outcome() == Outcome.OK
                     && operation.f().equals("write")) {
-                watchers.values()
-                        .forEach(watcher -> watcher.untold = watcher.untold == null ? operation : watcher.untold);
+                watchers.values().forEach(watcher -> watcher.untold.add(operation));
             } else if (!event.invocation() && operation.outcome() == Outcome.OK) {
                 answered(operation, watchers.getOrDefault(operation.client(), new Watcher()), delays);
             }
@@ -83,8 +83,9 @@ final class ToldInTime implements HistoryCheck {
         int told = delays.size();
         byKey.values()
                 .forEach(watchers -> watchers.forEach((client, watcher) -> {
-                    if (watcher.untold != null) {
-                        delays.add(new Delay(client, watcher.untold, history.lastAt(), watcher.silent, List.of()));
+                    if (!watcher.untold.isEmpty()) {
+                        delays.add(new Delay(
+                                client, watcher.untold.element(), history.lastAt(), watcher.silent, List.of()));
                     }
                 }));
         Delay worst =
@@ -103,7 +104,7 @@ final class ToldInTime implements HistoryCheck {
     }
 
     private static void answered(Operation answer, Watcher watcher, List<Delay> delays) {
-        Operation write = watcher.untold;
+        Operation write = watcher.untold.peek();
         if (write != null && number(answer.output()) >= number(write.input())) {
             delays.add(new Delay(
                     answer.client(),
@@ -111,7 +112,7 @@ final class ToldInTime implements HistoryCheck {
                     answer.completedAt(),
                     watcher.silent,
                     List.of(answer.index(), write.index())));
-            watcher.untold = null;
+            watcher.untold.removeIf(each -> number(answer.output()) >= number(each.input()));
             watcher.silent = 0;
         } else if (write != null) {
             watcher.silent++;

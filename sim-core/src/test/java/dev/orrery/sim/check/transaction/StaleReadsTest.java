@@ -89,4 +89,13 @@ final class StaleReadsTest {
 
         assertEquals(Outcome.INCONCLUSIVE, check().outcome());
     }
+
+    @Test
+    void listThatLacksAnEarlierElementIsStale() {
+        execute(0, "append", "x", 1L);
+        execute(1, "r", "x", List.of(1L));
+        execute(0, "append", "x", 2L);
+        execute(1, "r", "x", List.of(2L));
+        assertEquals(Outcome.FAIL, check().outcome());
+    }
 }
