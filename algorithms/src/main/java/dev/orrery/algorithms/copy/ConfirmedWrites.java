@@ -12,13 +12,17 @@ import dev.orrery.sim.system.Invocation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The writes that clients saw succeed. Those that the latest primary does not have are lost. */
+/** The writes that clients saw succeed. Those that the latest primary does not have are lost. If its log is gone, any remaining log may keep them. */
 final class ConfirmedWrites implements Observer {
     private final Map<CommandId, Invocation> acknowledged = new LinkedHashMap<>();
     private @Nullable Simulation simulation;
+    /** The logs on the disks that were neither wiped nor removed. */
+    private final Map<NodeId, CopyLog> logs = new TreeMap<>();
+
     private @Nullable CopyLog latest;
     private @Nullable NodeId primary;
     private long term;
@@ -84,6 +88,19 @@ final class ConfirmedWrites implements Observer {
         }
     }
 
+    void opened(NodeId server, CopyLog log) {
+        logs.put(server, log);
+    }
+
+    void diskLost(NodeId server) {
+        logs.remove(server);
+        if (server.equals(primary)) {
+            // Servers with empty disks count their terms from the start.
+            term = 0;
+            hasChanged = true;
+        }
+    }
+
     /** Records that a server has become the primary. */
     void promoted(NodeId server, long newTerm, CopyLog log) {
         if (newTerm >= term) {
@@ -106,8 +123,8 @@ final class ConfirmedWrites implements Observer {
 
     private Map<CommandId, Invocation> lost() {
         Map<CommandId, Invocation> lost = new LinkedHashMap<>(acknowledged);
-        if (latest != null) {
-            ids(latest.from(1, Integer.MAX_VALUE)).forEach(lost::remove);
+        for (CopyLog log : latest != null && logs.containsValue(latest) ? List.of(latest) : logs.values()) {
+            ids(log.from(1, Integer.MAX_VALUE)).forEach(lost::remove);
         }
         return lost;
     }
@@ -139,9 +156,11 @@ final class ConfirmedWrites implements Observer {
             return "";
         }
         Invocation first = lost.get(0);
-        return lost.size() + (lost.size() == 1 ? " acknowledged write that " : " acknowledged writes that ") + primary
-                + (hasRestarted ? " lost when it restarted" : " never received") + ", starting with a " + first.f()
-                + " of " + first.value() + " to " + first.key();
+        return lost.size() + (lost.size() == 1 ? " acknowledged write that " : " acknowledged writes that ")
+                + (logs.containsValue(latest)
+                        ? primary + (hasRestarted ? " lost when it restarted" : " never received")
+                        : "no remaining disk has")
+                + ", starting with a " + first.f() + " of " + first.value() + " to " + first.key();
     }
 
     @Override

@@ -139,6 +139,7 @@ final class CopyServer implements Process {
         }
         CopyLog open = CopyLog.of(recovery.log(), recovery.records(), options.storage());
         log = open;
+        confirmed.opened(host.self(), open);
         replay(open);
         term = Math.max(open.agreed(), Entry.plain(open.term(open.last())));
         host.role("copy");

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** The invariant that no acknowledged write is lost. It fails when a server discards such a write, or at the end of the run. */
 final class NoConfirmedWriteLost implements Invariant {
     private @Nullable ConfirmedWrites writes;
+    private boolean hasEnded;
 
     @Override
     public String name() {
@@ -24,18 +25,29 @@ final class NoConfirmedWriteLost implements Invariant {
     }
 
     @Override
+    public void diskLost(NodeId node) {
+        if (writes != null) {
+            writes.diskLost(node);
+        }
+    }
+
+    @Override
     public @Nullable String ended() {
+        hasEnded = true;
         String lost = writes == null ? "" : writes.describeLost();
         return lost.isEmpty() ? null : "the cluster lacks " + lost;
     }
 
     @Override
     public String evidence() {
-        return writes == null ? "" : "the last primary has all " + writes.count() + " acknowledged writes";
+        return writes == null ? "" : "the cluster has all " + writes.count() + " acknowledged writes";
     }
 
     @Override
     public @Nullable String notExercised() {
+        if (!hasEnded) {
+            return "the run stopped before the final audit";
+        }
         return writes != null && writes.wereAtRisk() ? null : "the primary neither changed nor restarted";
     }
 }

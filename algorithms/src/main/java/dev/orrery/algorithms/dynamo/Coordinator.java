@@ -1,6 +1,5 @@
 package dev.orrery.algorithms.dynamo;
 
-import dev.orrery.algorithms.dynamo.DynamoOptions.Conflicts;
 import dev.orrery.algorithms.dynamo.client.ClientMessage.Get;
 import dev.orrery.algorithms.dynamo.client.ClientMessage.Put;
 import dev.orrery.algorithms.dynamo.client.ClientMessage.Refused;
@@ -39,9 +38,7 @@ final class Coordinator {
     }
 
     void receive(NodeId from, Put put, Reply reply) {
-        // With the time of a client as its number, a duplicate changes nothing, and the clock may have been set back.
-        if (replica.options.conflicts() != Conflicts.CLIENT_CLOCK
-                && put.number() <= answered.getOrDefault(put.client(), Long.MIN_VALUE)) {
+        if (put.number() <= answered.getOrDefault(put.client(), Long.MIN_VALUE)) {
             return;
         }
         answered.put(put.client(), put.number());
@@ -72,26 +69,30 @@ final class Coordinator {
                 .findFirst()
                 .orElse(owners.get(0));
         owners.remove(owner);
-        replica.host.request(owner, put, FORWARD_TIMEOUT_FACTOR * replica.options.replicaTimeout(), new Response() {
-            @Override
-            public void answered(Message answer) {
-                if (answer instanceof Refused) {
-                    forward(put, owners, reply);
-                } else {
-                    reply.with(answer);
-                }
-            }
+        replica.host.request(
+                owner,
+                put.forwardedAt(replica.host.clock().monotonic()),
+                FORWARD_TIMEOUT_FACTOR * replica.options.replicaTimeout(),
+                new Response() {
+                    @Override
+                    public void answered(Message answer) {
+                        if (answer instanceof Refused) {
+                            forward(put, owners, reply);
+                        } else {
+                            reply.with(answer);
+                        }
+                    }
 
-            @Override
-            public void failed(Failure failure) {
-                replica.suspect(owner);
-                if (failure == Failure.REFUSED) {
-                    forward(put, owners, reply);
-                } else {
-                    reply.with(new Unavailable(owner + " did not answer"));
-                }
-            }
-        });
+                    @Override
+                    public void failed(Failure failure) {
+                        replica.suspect(owner);
+                        if (failure == Failure.REFUSED) {
+                            forward(put, owners, reply);
+                        } else {
+                            reply.with(new Unavailable(owner + " did not answer"));
+                        }
+                    }
+                });
     }
 
     private void begin(Round round) {

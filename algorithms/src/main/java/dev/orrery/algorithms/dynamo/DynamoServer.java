@@ -24,6 +24,7 @@ import dev.orrery.algorithms.dynamo.ring.View;
 import dev.orrery.algorithms.dynamo.store.Journal;
 import dev.orrery.algorithms.dynamo.store.JournalRecord.Disk;
 import dev.orrery.algorithms.dynamo.store.Storage;
+import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.sim.disk.Damage;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
@@ -45,6 +46,7 @@ public final class DynamoServer implements Process {
     private final KeyTransfer transfer;
     private final HintedHandoff handoff;
     private final AntiEntropy antiEntropy;
+    private final RestartGuard guard;
     private boolean running;
 
     /**
@@ -61,7 +63,8 @@ public final class DynamoServer implements Process {
             Administrator administrator) {
         this.replica = new Replica(host, options, rules, tables);
         this.administrator = administrator;
-        this.membership = new Membership(replica, this::viewChanged, this::isComplete);
+        this.guard = new RestartGuard(host);
+        this.membership = new Membership(replica, administrator, this::viewChanged, this::isComplete);
         this.coordinator = new Coordinator(replica, membership);
         this.transfer = new KeyTransfer(replica, membership, this::hasAllKeys);
         this.handoff = new HintedHandoff(replica);
@@ -106,9 +109,8 @@ public final class DynamoServer implements Process {
     private void run() {
         running = true;
         administrator.installed(replica.self(), replica.storage.disk());
-        // A crash may have lost a view that no other server knows yet.
-        if (replica.ownership().epoch() < administrator.announcedEpoch(replica.self())) {
-            membership.adopt(administrator.announceTo(replica.self()));
+        if (replica.ownership().epoch() == 0) {
+            membership.adopt(administrator.views());
         } else {
             replica.host.state(PartitionOwnership.EPOCH, replica.ownership().epoch());
             viewChanged();
@@ -144,6 +146,11 @@ public final class DynamoServer implements Process {
         }
     }
 
+    /** Returns whether this server has adopted the view of an epoch or a later view, and has stored all its keys. */
+    public boolean hasKeysOf(long epoch) {
+        return running && replica.ownership().epoch() >= epoch && isComplete();
+    }
+
     /** The options of the cluster. */
     public DynamoOptions options() {
         return replica.options;
@@ -176,6 +183,8 @@ public final class DynamoServer implements Process {
 
     @Override
     public void receive(NodeId from, Message message) {
+        RestartGuard.respond(replica.host, from, message);
+        guard.receive(from, message);
         if (!running) {
             return;
         }
@@ -201,6 +210,14 @@ public final class DynamoServer implements Process {
 
     @Override
     public void receive(NodeId from, Message request, Reply reply) {
+        if (request instanceof Put put) {
+            guard.admit(from, put.sentAt(), () -> handle(from, put, reply));
+        } else {
+            handle(from, request, reply);
+        }
+    }
+
+    private void handle(NodeId from, Message request, Reply reply) {
         if (!running) {
             if (request instanceof Put put) {
                 coordinator.refused(put);
@@ -269,7 +286,7 @@ public final class DynamoServer implements Process {
             default -> false;
         };
         if (done) {
-            membership.adopt(administrator.announceTo(replica.self()));
+            membership.adopt(administrator.views());
         }
         return done;
     }

@@ -3,6 +3,7 @@ package dev.orrery.algorithms.dynamo;
 import dev.orrery.algorithms.dynamo.ReplicaMessage.Gossip;
 import dev.orrery.algorithms.dynamo.ReplicaMessage.UnderView;
 import dev.orrery.algorithms.dynamo.ReplicaMessage.Views;
+import dev.orrery.algorithms.dynamo.ring.Administrator;
 import dev.orrery.algorithms.dynamo.ring.PartitionOwnership;
 import dev.orrery.algorithms.dynamo.ring.View;
 import dev.orrery.algorithms.dynamo.store.JournalRecord.Adopted;
@@ -15,7 +16,14 @@ import java.util.function.BooleanSupplier;
 
 /** A server's view of the membership, which it gossips to a random other server at intervals (DeCandia et al., §4.8.1). */
 final class Membership {
+    /** The time after which the administrator repeats a change to a server that gossip has not reached, in nanoseconds. */
+    private static final long REPEAT_NANOS = 1_000_000_000;
+
     private final Replica replica;
+    private final Administrator administrator;
+    /** The latest time at which this server was seen to have the administrator's view, in nanoseconds. */
+    private long upToDateAt;
+
     private final Runnable changed;
     private final BooleanSupplier hasAllKeys;
     private final Timer timer;
@@ -29,8 +37,9 @@ final class Membership {
      * @param changed called when a view was adopted
      * @param hasAllKeys whether this server's keys are complete and durable
      */
-    Membership(Replica replica, Runnable changed, BooleanSupplier hasAllKeys) {
+    Membership(Replica replica, Administrator administrator, Runnable changed, BooleanSupplier hasAllKeys) {
         this.replica = replica;
+        this.administrator = administrator;
         this.changed = changed;
         this.hasAllKeys = hasAllKeys;
         this.timer = replica.host.timer("gossip", this::gossip);
@@ -41,17 +50,30 @@ final class Membership {
     }
 
     void start() {
+        upToDateAt = replica.host.clock().monotonic();
         timer.set(replica.host.random().below(replica.options.gossip()) + 1);
     }
 
     private void gossip() {
         timer.set(replica.options.gossip());
+        followAdministrator();
         List<NodeId> others = others();
         if (!others.isEmpty()) {
             replica.host.send(replica.host.random().pick(others), heard());
         }
         dropFormerKeys();
         replica.reportLoad();
+    }
+
+    /** The server that accepted a change may be lost or partitioned before it has spread the view. */
+    private void followAdministrator() {
+        long now = replica.host.clock().monotonic();
+        if (now - upToDateAt > REPEAT_NANOS) {
+            adopt(administrator.views());
+        }
+        if (epoch() == administrator.epoch()) {
+            upToDateAt = now;
+        }
     }
 
     private Gossip heard() {
@@ -74,6 +96,8 @@ final class Membership {
         long before = epoch();
         for (View view : views) {
             if (view.epoch() == epoch() + 1) {
+                replica.handOver(
+                        view, administrator.issuedAt(view, replica.host.clock().monotonic()));
                 replica.journal.add(new Adopted(view));
             }
         }

@@ -20,6 +20,7 @@ import dev.orrery.algorithms.dynamo.version.Siblings.Version;
 import dev.orrery.algorithms.dynamo.version.VersionVector;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,6 +41,7 @@ final class Replica {
     /** The number of requests from clients and servers in this incarnation. */
     long requests;
 
+    private final Function<View, PartitionTable> tables;
     private long life;
     private long counter;
 
@@ -47,6 +49,7 @@ final class Replica {
         this.host = host;
         this.options = options;
         this.rules = rules;
+        this.tables = tables;
         this.storage = new Storage(host.self(), new Partitions(options.partitions()), tables);
         this.journal = new Journal(host, storage, options.compactAfter());
         beginLife();
@@ -103,7 +106,7 @@ final class Replica {
         Object value = put.value();
         Siblings known = keyspace().get(put.key());
         long time = options.conflicts() == Conflicts.CLIENT_CLOCK
-                ? put.number()
+                ? put.wallTime()
                 : host.clock().wall();
         Version version = new Version(dot, time, value);
         Siblings written = options.clocksDecide()
@@ -138,9 +141,13 @@ final class Replica {
 
     /** Stores a hint for another server. A merged hint keeps its age, or its older values could outlive their tombstones. */
     void keepFor(NodeId home, KeyedObject object) {
+        keepFor(home, object, host.clock().monotonic());
+    }
+
+    private void keepFor(NodeId home, KeyedObject object, long since) {
         Hinted earlier = liveHint(home, object.key());
         JournalRecord hint = earlier == null
-                ? new Hinted(home, object, host.clock().monotonic())
+                ? new Hinted(home, object, since)
                 : new Hinted(
                         home,
                         new KeyedObject(object.key(), merge(earlier.object().siblings(), object.siblings())),
@@ -149,6 +156,27 @@ final class Replica {
             journal.add(hint);
         } else {
             storage.apply(hint);
+        }
+    }
+
+    /**
+     * Keeps the keys that this server gives up in the next view as hints. Unless quorums overlap, a new owner fetches them from only one
+     * former owner, which may lack a write. The hints are as old as the view, or they could outlive the tombstones of later deletions.
+     */
+    void handOver(View next, long issuedAt) {
+        if (options.quorumsOverlap() || !options.bootstrap()) {
+            return;
+        }
+        for (int partition = 0; partition < options.partitions(); partition++) {
+            List<NodeId> owners = tables.apply(next).owners(partition);
+            if (ownership().serves(partition) && !owners.contains(self())) {
+                List<NodeId> newcomers = new ArrayList<>(owners);
+                newcomers.removeAll(ownership().latest().owners(partition));
+                keyspace()
+                        .objects(partition)
+                        .forEach((key, siblings) ->
+                                newcomers.forEach(owner -> keepFor(owner, new KeyedObject(key, siblings), issuedAt)));
+            }
         }
     }
 

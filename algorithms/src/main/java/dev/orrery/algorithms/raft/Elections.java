@@ -13,6 +13,8 @@ final class Elections {
     private final RaftServer server;
     private final RaftOptions options;
     private final LeaderWatch watch;
+    /** Whether this server has refused a candidate with an outdated log since it last stood or heard from a leader. */
+    private boolean blocksCandidate;
 
     Elections(RaftServer server, Host host, Runnable onTimeout) {
         this.server = server;
@@ -35,7 +37,14 @@ final class Elections {
     }
 
     void heardFrom(NodeId leader) {
+        blocksCandidate = false;
         watch.heardFrom(leader);
+    }
+
+    /** Records that a candidate, which counts this server as a voter, has asked for its vote. */
+    void askedBy(long lastLogTerm, long lastLogIndex) {
+        blocksCandidate |= !server.rules()
+                .isUpToDate(lastLogTerm, lastLogIndex, server.persistent().log());
     }
 
     /** Behaves as if an unknown leader had sent a heartbeat just now. */
@@ -67,6 +76,7 @@ final class Elections {
     /** Starts an election or, with pre-vote, its preliminary round; not if this server has no vote or cannot persist it. */
     void begin() {
         if (mayBegin()) {
+            blocksCandidate = false;
             server.become(options.preVote() ? new PreCandidate(server) : new Candidate(server, false));
         } else {
             resetTimer();
@@ -84,13 +94,17 @@ final class Elections {
     /**
      * Whether this server may start an election. Without a vote it may not, unless the configuration that removed it is not known
      * to be committed: then it may be the only server with all entries (dissertation §4.2.2). Its own vote does not count then.
+     *
+     * <p>The same holds for a learner whose log blocks a candidate. An uncommitted entry has promoted it on that candidate, which may in
+     * turn block all other voters.
      */
     private boolean mayBegin() {
         Membership membership = server.membership();
         if (server.persistent().isFailing()) {
             return false;
         }
-        if (membership.current().isVoter(server.self())) {
+        if (membership.current().isVoter(server.self())
+                || (blocksCandidate && membership.current().contains(server.self()))) {
             return true;
         }
         boolean mayBeNeeded = membership.lastCommitted(server.commitIndex()).isVoter(server.self());

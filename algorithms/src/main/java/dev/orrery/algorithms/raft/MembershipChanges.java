@@ -57,7 +57,9 @@ final class MembershipChanges {
         settled = server.membership().at(server.commitIndex());
         // A new leader completes the changes that earlier leaders have started (§6).
         active = !server.bugs().abandonsChanges()
-                && (settled.isJoint() || server.membership().currentIndex() > server.commitIndex());
+                && (settled.isJoint()
+                        || !settled.isVoter(server.self())
+                        || server.membership().currentIndex() > server.commitIndex());
     }
 
     /**
@@ -125,12 +127,12 @@ final class MembershipChanges {
             return;
         }
         settle(server.membership().current());
-        if (!settled.isVoter(server.self())) {
-            // The leader has committed its own removal (dissertation §4.2.2).
+        long committedTerm = server.log().term(server.commitIndex());
+        if (!settled.isVoter(server.self()) && committedTerm == server.currentTerm()) {
+            // The leader has committed its own removal (dissertation §4.2.2), or was elected as a learner.
             resign.run();
             return;
         }
-        long committedTerm = server.log().term(server.commitIndex());
         if (!server.rules().mayChangeMembership(committedTerm, server.currentTerm())) {
             return;
         }

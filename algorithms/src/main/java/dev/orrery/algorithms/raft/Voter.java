@@ -22,6 +22,7 @@ final class Voter {
 
     /** Answers a candidate, whose term the server has already adopted if it was later. */
     void requestVote(NodeId candidate, RequestVote request) {
+        server.elections().askedBy(request.lastLogTerm(), request.lastLogIndex());
         if (request.term() < persistent.currentTerm()
                 || !isFreeFor(candidate)
                 || !rules.grantsVote(request.lastLogTerm(), request.lastLogIndex(), persistent.log())) {
@@ -46,6 +47,7 @@ final class Voter {
      * sender with an outdated term learns the current one from the reply.
      */
     void requestPreVote(NodeId sender, RequestPreVote request) {
+        server.elections().askedBy(request.lastLogTerm(), request.lastLogIndex());
         boolean granted = request.term() > persistent.currentTerm()
                 && rules.grantsPreVote(server.elections().hearsFromLeader())
                 && rules.isUpToDate(request.lastLogTerm(), request.lastLogIndex(), persistent.log());

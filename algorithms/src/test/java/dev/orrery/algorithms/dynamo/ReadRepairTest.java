@@ -3,6 +3,7 @@ package dev.orrery.algorithms.dynamo;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.algorithms.dynamo.kv.DynamoKv;
+import dev.orrery.algorithms.dynamo.ring.Administrator;
 import dev.orrery.algorithms.dynamo.ring.PartitionTable;
 import dev.orrery.algorithms.dynamo.ring.Partitions;
 import dev.orrery.algorithms.dynamo.ring.View;
@@ -53,7 +54,7 @@ final class ReadRepairTest {
         List<Siblings> storedAtResponse = new ArrayList<>();
         Round repair = new WriteRound(
                 replica,
-                new Membership(replica, () -> {}, () -> true),
+                new Membership(replica, new Administrator(List.of(replica.self()), 1), () -> {}, () -> true),
                 new KeyedObject("k", latest),
                 response -> storedAtResponse.add(replica.known("k")));
         replica.journal.open(new Journal.Opened() {

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.scenarios.result.ZoneOutages;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -55,7 +56,10 @@ public final class RunWording {
                                 : "up to ") + Durations.brief(longest.length())
                         + (longest.isTotal() ? "" : " (" + longest.scope() + ")"))
                 .orElse("");
-        return outage + result.requests().backlogCaveat();
+        List<String> unrecovered = result.details().unrecovered();
+        return outage
+                + (unrecovered.isEmpty() ? "" : ", but " + Counted.first(3, unrecovered) + " never succeeded again")
+                + result.requests().backlogCaveat();
     }
 
     /** Returns where a check failed, such as {@code at 12.25ms, step 4812}; empty if that is unknown. */

@@ -8,6 +8,7 @@ public enum StandingCheck {
     AVAILABILITY(
             "availability",
             "After the heal, operations of each type complete again within 'heal: converge-within', and continue to complete."
+                    + " So do the requests of each client and for each key, unless they may depend on a server that the heal left out."
                     + " Runs in scenarios with a heal. A violation reports how long clients waited and, if the"
                     + " system can determine it, the reason: no leader, a pending request, or a lagging replica."),
     /** Runs in scenarios with a heal, if the system guarantees convergence. */
@@ -15,7 +16,7 @@ public enum StandingCheck {
             "convergence",
             "After the heal, replicas converge within 'heal: converge-within', except for values written within that"
                     + " time before the end of the run. Runs in scenarios with a heal, if the system guarantees"
-                    + " convergence. Only the healed servers are compared. A violation reports the difference and"
+                    + " convergence. Only the healed servers that have not halted are compared. A violation reports the difference and"
                     + " the time of the last change."),
     /** Runs in scenarios with services. */
     TEST(

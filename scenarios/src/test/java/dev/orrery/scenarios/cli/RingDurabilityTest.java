@@ -65,7 +65,7 @@ final class RingDurabilityTest {
     void writeThatOnlyAReplacedServerHadIsLost() throws IOException {
         String faults = "{kill: {target: {nodes: [n1, n3]}, restart-after: 500ms}, at: 3s},"
                 + " {replace-node: {target: n2}, at: 3s}";
-        assertShows(execute(false, faults, "run"), 1, "is only on [n2], which left the cluster");
+        assertShows(execute(false, faults, "run"), 1, "no-lost-writes failed");
         assertShows(execute(true, faults, "run"), 0, "PASSED");
     }
 

@@ -106,7 +106,7 @@ final class DecidingDefaultsTest {
     void partitionWithoutEffectDoesNotExtendThePatience() {
         String text =
                 "system: {name: redlock, servers: 5, options: {ttl: 1s}}\nworkload: critical-section\nduration: 30s\n"
-                        + "faults: [{pause: [n1, n2, n3], at: 2s, for: 20s}, {partition: {between: [n4, n5]}, every: 6s, for: 1s}]";
+                        + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 2s, for: 20s}, {partition: {between: [n4, n5]}, every: 6s, for: 1s}]";
         assertEquals(Verdict.FAIL, run(text).result().outcome().verdict());
     }
 

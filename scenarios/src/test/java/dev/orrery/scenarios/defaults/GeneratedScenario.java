@@ -3,12 +3,14 @@ package dev.orrery.scenarios.defaults;
 import static java.util.Objects.requireNonNull;
 
 import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 
 /**
  * A valid scenario chosen at random. With an even seed it is tame: it has only faults that its system tolerates, one at a time, and a heal.
@@ -155,5 +157,12 @@ record GeneratedScenario(long seed, String text) {
 
     private static <T> T pick(RandomStream random, List<T> values) {
         return values.get(random.below(values.size()));
+    }
+
+    /** Returns the seeds that {@code -Dscenarios} selects, or else the seeds of a quick or a complete build. Its callers need {@code @Tag("seeds")}. */
+    static LongStream seeds(String quick, String all) {
+        SeedRange range =
+                SeedRange.parse(System.getProperty("scenarios", Boolean.getBoolean("orrery.allSeeds") ? all : quick));
+        return LongStream.rangeClosed(range.first(), range.last());
     }
 }

@@ -67,9 +67,7 @@ final class GeneratedScenariosTest {
     private FinishedRun run;
 
     static LongStream seeds() {
-        SeedRange range =
-                SeedRange.parse(CHOSEN != null ? CHOSEN : Boolean.getBoolean("orrery.allSeeds") ? "0..999" : "0..35");
-        return LongStream.rangeClosed(range.first(), range.last());
+        return GeneratedScenario.seeds("0..35", "0..999");
     }
 
     @ParameterizedTest

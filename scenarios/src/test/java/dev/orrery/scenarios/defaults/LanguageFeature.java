@@ -58,14 +58,14 @@ public record LanguageFeature(String name, List<SystemProvider> systems, List<St
         return new LanguageFeature(
                 owner + " " + option.name(),
                 systems,
-                Stream.concat(option.variations().stream(), values(option))
+                Stream.concat(option.variations().stream(), values(option, 0.3, 3.0))
                         .filter(value -> !value.equals(option.initial()))
                         .map(value -> "%s: {name: %s, options: {%s: %s}}".formatted(key, owner, option.name(), value))
                         .toList());
     }
 
     /** Returns values around the default, whether or not they are safe. The choices include the planted bugs. */
-    private static Stream<String> values(Option<?> option) {
+    static Stream<String> values(Option<?> option, Double... factors) {
         Option.Form form = option.form() instanceof Option.Form.Several several ? several.of() : option.form();
         if (form instanceof Option.Form.Flag) {
             return Stream.of("true", "false");
@@ -76,7 +76,7 @@ public record LanguageFeature(String name, List<SystemProvider> systems, List<St
         if (!number.matcher(option.initial()).find()) {
             return Stream.of("1", "2", "1s");
         }
-        return Stream.of(0.3, 3.0)
+        return Stream.of(factors)
                 .map(factor -> number.matcher(option.initial())
                         .replaceAll(match ->
                                 Long.toString(Math.max(1, Math.round(factor * Long.parseLong(match.group()))))));

@@ -78,7 +78,7 @@ final class LockDefaultsTest {
 
     @Test
     void lockThatNeverRecoversDoesNotPass() {
-        String text = CENTRAL + "faults: [{kill: n1, at: 1s}]\nduration: ";
+        String text = CENTRAL + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 1s}]\nduration: ";
         assertVerdict(Verdict.INCONCLUSIVE, text + "15s");
         CheckVerdict failed = run(text + "25s", 1).checks().stream()
                 .filter(check -> check.verdict() == Verdict.FAIL)
@@ -86,6 +86,12 @@ final class LockDefaultsTest {
                 .orElseThrow();
         assertEquals("deadlock-free", failed.name(), "seed 1");
         assertTrue(Objects.requireNonNull(failed.at()) >= 21_000_000_000L, "seed 1: " + failed);
+    }
+
+    @Test
+    void deadServerLeavesDeadlockFreedomUntested() {
+        assertTrue(run(CENTRAL + "faults: [{kill: n1, at: 1s}]\nduration: 25s", 1).checks().stream()
+                .anyMatch(check -> check.name().equals("deadlock-free") && check.notExercised() != null));
     }
 
     @Test

@@ -12,16 +12,18 @@ import java.util.List;
  *
  * <p>A system that never answers violates no safety property; this liveness check finds it. Any of the {@link Outages} after the
  * heal that lasts longer than the bound is a violation, reported with the reason that the system itself gives. So is an {@link
- * OperationOutage}, in which only one operation type does not recover.
+ * OperationOutage}, in which only one operation type does not recover, and a {@link ScopedOutage} of one client or key.
  */
 public final class Availability implements HistoryCheck {
     private static final String NAME = "availability";
+    private static final int MANY_KEYS = 20;
 
     private final long healedAt;
     private final long convergeWithin;
     private final long endedAt;
     private final StallReason reason;
     private final List<Request> requests;
+    private final List<Request> owed;
 
     /**
      * Creates the check of one run.
@@ -31,9 +33,16 @@ public final class Availability implements HistoryCheck {
      * @param endedAt virtual nanoseconds at which the run ended, at least {@code healedAt}
      * @param reason explains the first outage that was too long
      * @param requests the requests of the history that clients waited for
+     * @param owed the requests by which each client and key is judged
      * @throws IllegalArgumentException if a number is out of its range
      */
-    public Availability(long healedAt, long convergeWithin, long endedAt, StallReason reason, List<Request> requests) {
+    public Availability(
+            long healedAt,
+            long convergeWithin,
+            long endedAt,
+            StallReason reason,
+            List<Request> requests,
+            List<Request> owed) {
         if (healedAt < 0 || endedAt < healedAt) {
             throw new IllegalArgumentException(
                     "the run must end after the heal: healed at " + healedAt + " ns, ended at " + endedAt + " ns");
@@ -46,6 +55,7 @@ public final class Availability implements HistoryCheck {
         this.endedAt = endedAt;
         this.reason = reason;
         this.requests = requests;
+        this.owed = owed;
     }
 
     @Override
@@ -86,11 +96,22 @@ public final class Availability implements HistoryCheck {
                         List.of(each.missed().get(0).index()));
             }
         }
+        List<ScopedOutage> scoped = ScopedOutage.find(owed, history, healedAt, convergeWithin, endedAt);
+        if (!scoped.isEmpty()) {
+            return ofScopes(scoped);
+        }
         if (!partial.isEmpty()) {
             return CheckResult.inconclusive(
                     NAME,
                     "no " + partial.get(0).name() + " operation succeeded after " + heal + ", but its "
                             + partial.get(0).missed().size() + " failures may be chance");
+        }
+        int rare = ScopedOutage.unjudgedKeys(owed, healedAt, convergeWithin);
+        if (rare >= MANY_KEYS) {
+            return CheckResult.inconclusive(
+                    NAME,
+                    Counted.of(rare, "key") + " never succeeded again after " + heal
+                            + ", but each had too few requests to judge it: use fewer keys");
         }
         List<Outage> later = outages.subList(1, outages.size());
         boolean isQuiet = first.from() - healedAt > convergeWithin;
@@ -104,8 +125,28 @@ public final class Availability implements HistoryCheck {
                                 : "the first response arrived " + Durations.brief(first.to() - healedAt) + " after "
                                         + heal)
                         + ", and later clients waited at most " + Durations.brief(Outages.longest(later))
-                        + " for any response; "
-                        + allowed());
+                        + " for any response; " + allowed()
+                        + (owed.isEmpty()
+                                ? "; single clients and keys were not judged, because a server stayed faulty"
+                                : ""));
+    }
+
+    private CheckResult ofScopes(List<ScopedOutage> outages) {
+        ScopedOutage worst = outages.get(0);
+        List<String> others =
+                outages.stream().map(ScopedOutage::scope).distinct().skip(1).toList();
+        String what = "no request of " + worst.scope() + " succeeded";
+        String likewise = others.isEmpty() ? "" : " (likewise " + Counted.first(5, others) + ")";
+        return worst.chance() < OperationOutage.MAX_CHANCE
+                ? stalled(
+                        what,
+                        worst.outage(),
+                        likewise,
+                        List.of(worst.missed().get(0).index()))
+                : CheckResult.inconclusive(
+                        NAME,
+                        what + " for " + Durations.brief(worst.outage().length()) + likewise + ", but its "
+                                + worst.missed().size() + " failures may be chance: raise 'duration' or the rate");
     }
 
     private CheckResult stalled(String what, Outage outage, String ending, List<Integer> operations) {

@@ -71,6 +71,10 @@ public interface Invariant {
     /** Called when a node has crashed and its process has lost its in-memory state. */
     default void crashed(NodeId node) {}
 
+    /** Called when any node's disk is wiped, or its machine is removed. */
+    @API(status = API.Status.INTERNAL)
+    default void diskLost(NodeId node) {}
+
     /**
      * Called when the run's faults are healed. From then on, you can check properties that the system satisfies only eventually.
      *

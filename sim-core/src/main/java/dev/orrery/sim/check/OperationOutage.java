@@ -22,8 +22,8 @@ import java.util.function.Predicate;
  */
 record OperationOutage(String name, Outage outage, List<Request> missed, boolean isCertain) {
 
-    private static final int MIN_MISSED = 3;
-    private static final double MAX_CHANCE = 1e-6;
+    static final int MIN_MISSED = 3;
+    static final double MAX_CHANCE = 1e-6;
 
     /** The operations for which a rejection is a regular response. */
     private static final List<String> CONDITIONAL = List.of("cas", "try", "acquire");
@@ -34,12 +34,8 @@ record OperationOutage(String name, Outage outage, List<Request> missed, boolean
      */
     static List<OperationOutage> find(
             List<Request> requests, History history, long healedAt, long bound, long endedAt) {
-        long firstFaultAt = history.effectiveFaults().stream()
-                .mapToLong(History.Fault::at)
-                .min()
-                .orElse(healedAt);
-        Predicate<Request> isMissed = request ->
-                (request.missed() && !request.succeeded() && !isRejected(request)) || request.serviceTime() > bound;
+        long firstFaultAt = firstFaultAt(history, healedAt);
+        Predicate<Request> isMissed = isMissed(bound);
         TreeSet<String> names = new TreeSet<>();
         for (Request request : requests) {
             if (request.sentAt() >= healedAt && isMissed.test(request)) {
@@ -52,8 +48,7 @@ record OperationOutage(String name, Outage outage, List<Request> missed, boolean
             // Clients rightly wait for a lock while its holder works.
             List<Request> evidence = requests.stream()
                     .filter(request -> isOwn.test(request) || (request.workNanos() > 0 && request.succeeded()))
-                    .map(request ->
-                            isRejected(request) ? request.ending(request.endedAt(), Request.Outcome.OK, 0) : request)
+                    .map(OperationOutage::asResponse)
                     .toList();
             List<Outage> outages = Outages.between(evidence, healedAt, endedAt);
             for (Outage outage : outages) {
@@ -85,7 +80,7 @@ record OperationOutage(String name, Outage outage, List<Request> missed, boolean
     }
 
     /** Returns the operation's name. Transactions that write are a separate type, because read-only transactions can succeed without them. */
-    private static String type(Request request, History history) {
+    static String type(Request request, History history) {
         boolean writes = request.name().equals("txn")
                 && history.get(request.index()).input() instanceof List<?> steps
                 && steps.stream()
@@ -93,6 +88,23 @@ record OperationOutage(String name, Outage outage, List<Request> missed, boolean
                                 && !parts.isEmpty()
                                 && !Keyword.nameOf(parts.get(0)).startsWith("r"));
         return writes ? "writing txn" : request.name();
+    }
+
+    static long firstFaultAt(History history, long otherwise) {
+        return history.effectiveFaults().stream()
+                .mapToLong(History.Fault::at)
+                .min()
+                .orElse(otherwise);
+    }
+
+    static Predicate<Request> isMissed(long bound) {
+        return request ->
+                (request.missed() && !request.succeeded() && !isRejected(request)) || request.serviceTime() > bound;
+    }
+
+    /** Returns a regular rejection as a success, and any other request unchanged. */
+    static Request asResponse(Request request) {
+        return isRejected(request) ? request.ending(request.endedAt(), Request.Outcome.OK, 0) : request;
     }
 
     private static boolean isRejected(Request request) {

@@ -21,12 +21,14 @@ final class BudgetCheck {
     @Nullable
     String excess(Resolved resolved) {
         Degree done = resolved.fault().action().behaviour().damage();
-        List<List<NodeId>> electorates = context.electorates();
+        List<List<NodeId>> electorates = context.budgeted();
         for (Degree degree : List.of(Degree.WIPED, Degree.DAMAGED, Degree.LOST)) {
             int nodes = context.damage.count(degree, electorates, resolved.nodes());
             int allowed = allowed(degree, electorates);
             if (done.compareTo(degree) >= 0 && nodes > allowed) {
-                return nodes + " of " + context.roster.servers().size() + " servers would be "
+                return nodes + " of "
+                        + (context.roster.servers().size()
+                                + context.roster.removed().size()) + " servers would be "
                         + degree.name().toLowerCase(Locale.ROOT) + ", and " + allowed
                         + (allowed == 1 ? " is" : " are") + " allowed";
             }

@@ -2,6 +2,7 @@ package dev.orrery.sim.fault;
 
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Draws.Choice;
+import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.Resolution.Resolved;
 import dev.orrery.sim.network.LinkSet;
 import dev.orrery.sim.node.NodeId;
@@ -145,6 +146,16 @@ final class Execution {
                 context.simulation.restart(node);
             }
         }
+    }
+
+    /** Returns whether a lasting fault of a node, or of links that it may use, has not ended. */
+    boolean stillAffects(NodeId node) {
+        return occurrences.stream()
+                .anyMatch(fault -> fault.until == Occurrence.OPEN
+                        && fault.fault.lasts()
+                        && (fault.nodes.contains(node)
+                                || fault.fault instanceof Partition
+                                || fault.fault.action() instanceof LinkFault));
     }
 
     List<ExecutedFault> executed() {

@@ -2,9 +2,11 @@ package dev.orrery.sim.fault;
 
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.node.NodeId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The state shared by the faults of one run. */
@@ -17,6 +19,8 @@ final class FaultContext {
     final PermanentDamage damage = new PermanentDamage();
     /** The supplier given to {@link FaultInjector#electorates}. */
     Supplier<List<List<NodeId>>> deciding = List::of;
+    /** The test given to {@link FaultInjector#dependsOn}. */
+    Predicate<NodeId> isNeeded = node -> false;
 
     private final Map<NodeId, ActiveFaults> active = new TreeMap<>();
     private boolean healed;
@@ -41,6 +45,22 @@ final class FaultContext {
     List<List<NodeId>> electorates() {
         List<List<NodeId>> groups = deciding.get();
         return groups.isEmpty() ? List.of(roster.members()) : groups;
+    }
+
+    /** Returns the groups whose losses count towards a budget. Unless the system names them, a change counts only once it is complete. */
+    List<List<NodeId>> budgeted() {
+        if (!deciding.get().isEmpty()) {
+            return deciding.get();
+        }
+        List<NodeId> members = new ArrayList<>(roster.members());
+        members.removeIf(node -> operator.wasGiven("add-node", node) && !operator.hasCompleted("add-node", node));
+        roster.removed().stream().filter(server -> !isReleased(server)).forEach(members::add);
+        return List.of(members);
+    }
+
+    /** Returns whether the system has completed the removal of a server, and can do without its machine. */
+    boolean isReleased(NodeId server) {
+        return operator.hasCompleted("remove-node", server) && !isNeeded.test(server);
     }
 
     /** Returns whether the heal has happened. After it no fault begins or ends. */

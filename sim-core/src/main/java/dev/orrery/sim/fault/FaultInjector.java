@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -429,5 +430,27 @@ public final class FaultInjector {
     /** Returns the servers that were healed; empty before the heal, or if there is no heal. */
     public List<NodeId> core() {
         return List.copyOf(core);
+    }
+
+    /** Returns the servers that are still faulty outside the healed core, that have halted, or that are gone although the system never accepted that. */
+    @API(status = INTERNAL)
+    public List<NodeId> unhealed() {
+        List<NodeId> unhealed = new ArrayList<>(context.roster.removed());
+        unhealed.removeIf(server -> context.operator.hasCompleted("remove-node", server));
+        for (NodeId server : context.roster.servers()) {
+            boolean hasHalted =
+                    context.damage.isDamaged(server) && simulation.role(server).equals("halted");
+            if (hasHalted
+                    || (!core.contains(server) && (!context.roster.isUp(server) || execution.stillAffects(server)))) {
+                unhealed.add(server);
+            }
+        }
+        return unhealed;
+    }
+
+    /** Sets the test of whether the system still depends on a server whose removal it has accepted. */
+    @API(status = INTERNAL)
+    public void dependsOn(Predicate<NodeId> isNeeded) {
+        context.isNeeded = isNeeded;
     }
 }

@@ -68,8 +68,9 @@ public sealed interface MembershipFault extends FaultAction {
      * Requests that the system remove servers, and later removes their machines permanently.
      *
      * @param leaveAfter time from the command to the removal of the machine, in nanoseconds; at least 0, by default 2s
+     * @param waits whether the machine also stays until the system has completed the removal
      */
-    record RemoveNode(long leaveAfter) implements MembershipFault {
+    record RemoveNode(long leaveAfter, boolean waits) implements MembershipFault {
         /** The default time to the removal of the machine, in nanoseconds. */
         public static final long LEAVE_AFTER = 2_000_000_000L;
 
@@ -78,16 +79,28 @@ public sealed interface MembershipFault extends FaultAction {
             notNegative("the time until a node leaves", leaveAfter);
         }
 
+        /** Creates a fault that does not wait for the system. */
+        public RemoveNode(long leaveAfter) {
+            this(leaveAfter, /* waits= */ false);
+        }
+
+        private void leave(Occurrence fault, NodeId node) {
+            if (fault.context.isHealed() || fault.simulation.isRemoved(node)) {
+                return;
+            }
+            if (!waits || (fault.context.roster.isUp(node) && fault.context.isReleased(node))) {
+                fault.simulation.remove(node);
+            } else {
+                fault.later(Operator.RETRY_NANOS, () -> leave(fault, node));
+            }
+        }
+
         @Override
         public Behaviour behaviour() {
             List<Operator.Command> commands = new ArrayList<>();
             return Behaviour.once("remove-node", nodes -> nodes.are() + " taken out", (fault, node) -> {
                         commands.add(fault.command("remove-node", node));
-                        fault.later(leaveAfter, () -> {
-                            if (!fault.context.isHealed() && !fault.simulation.isRemoved(node)) {
-                                fault.simulation.remove(node);
-                            }
-                        });
+                        fault.later(leaveAfter, () -> leave(fault, node));
                     })
                     .watched(fault ->
                             fault.ineffectiveIf(() -> fault.nodes.stream().anyMatch(fault.simulation::isRemoved)

@@ -6,12 +6,13 @@ import dev.orrery.sim.node.Process;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operator of the system: gives commands about its membership, and repeats them until a server acts on them. */
 final class Operator {
     private static final String LEADER = "leader";
-    private static final long RETRY_NANOS = 250_000_000;
+    static final long RETRY_NANOS = 250_000_000;
     private static final int MAX_ATTEMPTS = 40;
 
     private final FaultContext context;
@@ -32,6 +33,18 @@ final class Operator {
     /** Returns the commands that no server acted on, or that were refused, for people. */
     List<String> failures() {
         return commands.stream().map(Command::failure).filter(Objects::nonNull).toList();
+    }
+
+    boolean wasGiven(String command, NodeId subject) {
+        return given(command, subject).findAny().isPresent();
+    }
+
+    boolean hasCompleted(String command, NodeId subject) {
+        return given(command, subject).anyMatch(each -> each.isHandled && !each.isFinallyRefused);
+    }
+
+    private Stream<Command> given(String command, NodeId subject) {
+        return commands.stream().filter(each -> each.name.equals(command) && each.subject.equals(subject));
     }
 
     /** Returns the servers, leaders first. */

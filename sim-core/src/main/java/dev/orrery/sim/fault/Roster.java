@@ -89,6 +89,13 @@ final class Roster {
                 .toList();
     }
 
+    /** Returns the servers whose machines were removed. */
+    List<NodeId> removed() {
+        return all.stream()
+                .filter(node -> isServer(node) && simulation.isRemoved(node))
+                .toList();
+    }
+
     List<NodeId> clients() {
         return all.stream()
                 .filter(node -> !isServer(node) && !simulation.isRemoved(node))

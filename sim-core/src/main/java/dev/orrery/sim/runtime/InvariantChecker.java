@@ -101,6 +101,10 @@ public final class InvariantChecker {
         }
     }
 
+    void diskLost(NodeId node) {
+        List.copyOf(invariants).forEach(invariant -> notify(invariant, each -> each.diskLost(node)));
+    }
+
     private void notifyInvariants(Incarnation incarnation, Consumer<Invariant> notification) {
         for (Invariant invariant : incarnation.watched.invariants) {
             notify(invariant, notification);

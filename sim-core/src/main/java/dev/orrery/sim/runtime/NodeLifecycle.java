@@ -114,6 +114,9 @@ public final class NodeLifecycle {
             }
             end(node, "kill", policy == CrashPolicy.KEEP);
             node.crashDisk(policy);
+            if (policy == CrashPolicy.WIPE) {
+                invariants.diskLost(node.id);
+            }
             if (recorder != null && policy == CrashPolicy.WIPE) {
                 recorder.disk(loop.now(), node.id, new DiskEvent("wipe", "", 0, 0));
             }
@@ -233,6 +236,7 @@ public final class NodeLifecycle {
         node.removed = true;
         node.restartAt = Node.NEVER;
         end(node, "remove", /* isMachineUp= */ false);
+        invariants.diskLost(node.id);
         touch("remove", node);
     }
 

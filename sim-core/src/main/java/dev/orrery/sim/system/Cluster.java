@@ -88,6 +88,12 @@ public interface Cluster {
         return List.of();
     }
 
+    /** Returns whether the system still depends on a server whose removal it has accepted, for example because its keys are still moving. */
+    @API(status = API.Status.INTERNAL)
+    default boolean dependsOn(NodeId server) {
+        return false;
+    }
+
     /** Returns an observer for the reports of processes during the run. The default ignores them. */
     default Observer observer() {
         return new Observer() {};

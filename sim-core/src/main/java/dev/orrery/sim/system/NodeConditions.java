@@ -187,6 +187,11 @@ public final class NodeConditions implements Observer {
                 + span(period, to);
     }
 
+    /** Returns whether a majority of a group is running now, and one of them can exchange messages with the others. */
+    public boolean hasMajority(Collection<NodeId> group) {
+        return snapshots.isEmpty() || 2 * snapshots.get(snapshots.size() - 1).largestPart(group) > group.size();
+    }
+
     /** Returns whether a running node could exchange messages with fewer nodes of a group, including itself, for most of a period. */
     public boolean isCutOff(NodeId node, Collection<NodeId> group, int quorum, long from, long to) {
         Predicate<Snapshot> condition = each -> each.isRunning(node) && each.reachedBy(node, group) < quorum;

@@ -100,6 +100,7 @@ class AvailabilityTest {
                         5_000 * MILLI,
                         ENDED_AT,
                         (from, to) -> null,
+                        HistoryRequests.of(history.operations(), ENDED_AT),
                         HistoryRequests.of(history.operations(), ENDED_AT))
                 .check(history)
                 .message();
@@ -133,9 +134,9 @@ class AvailabilityTest {
     @Test
     void invalidTimesAreRejected() {
         StallReason none = (from, to) -> null;
-        assertThrows(IllegalArgumentException.class, () -> new Availability(-1, 1, 10, none, List.of()));
-        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 1, 4, none, List.of()));
-        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 0, 6, none, List.of()));
+        assertThrows(IllegalArgumentException.class, () -> new Availability(-1, 1, 10, none, List.of(), List.of()));
+        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 1, 4, none, List.of(), List.of()));
+        assertThrows(IllegalArgumentException.class, () -> new Availability(5, 0, 6, none, List.of(), List.of()));
     }
 
     @Test
@@ -209,7 +210,12 @@ class AvailabilityTest {
             return "no leader";
         };
         return new Availability(
-                        HEALED_AT, 5_000 * MILLI, ENDED_AT, reason, HistoryRequests.of(history.operations(), ENDED_AT))
+                        HEALED_AT,
+                        5_000 * MILLI,
+                        ENDED_AT,
+                        reason,
+                        HistoryRequests.of(history.operations(), ENDED_AT),
+                        HistoryRequests.of(history.operations(), ENDED_AT))
                 .check(history);
     }
 

@@ -8,7 +8,6 @@ import dev.orrery.algorithms.dynamo.check.Ledger.Entry;
 import dev.orrery.algorithms.dynamo.client.ClientOperation;
 import dev.orrery.algorithms.dynamo.client.ClientOperation.Outcome;
 import dev.orrery.algorithms.dynamo.client.DynamoClient;
-import dev.orrery.algorithms.dynamo.version.Siblings.Version;
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
@@ -20,12 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** An invariant of the clients' requests and answers, by key. */
 abstract class ClientInvariant implements Invariant {
-    private final Map<String, Ledger> ledgers = new TreeMap<>();
+    final Map<String, Ledger> ledgers = new TreeMap<>();
     private final Map<NodeId, Begun> pending = new TreeMap<>();
-    private final Map<NodeId, DynamoServer> servers = new TreeMap<>();
-
-    /** By server, its last earlier incarnation that had recovered its disk. */
-    private final Map<NodeId, DynamoServer> recovered = new TreeMap<>();
 
     private @Nullable DynamoOptions options;
     private long now;
@@ -40,6 +35,7 @@ abstract class ClientInvariant implements Invariant {
      */
     record Begun(
             long number,
+            String key,
             long begunAt,
             List<Entry> current,
             List<Entry> latest,
@@ -52,14 +48,24 @@ abstract class ClientInvariant implements Invariant {
     }
 
     @Override
-    public final void booted(NodeId node, Process process) {
-        pending.remove(node);
+    public void booted(NodeId node, Process process) {
         if (process instanceof DynamoServer server) {
             options = server.options();
-            DynamoServer earlier = servers.put(node, server);
-            if (earlier != null && earlier.isRunning()) {
-                recovered.put(node, earlier);
-            }
+        }
+    }
+
+    @Override
+    public final void crashed(NodeId node) {
+        Begun open = pending.remove(node);
+        if (open != null) {
+            givenUp(open);
+        }
+    }
+
+    /** A server's clock gives a write its timestamp on arrival, which may be at any later time. */
+    private void givenUp(Begun request) {
+        if (request.written != null && options().conflicts() == DynamoOptions.Conflicts.CLIENT_CLOCK) {
+            ledger(request.key).stamped(request.written, ++now);
         }
     }
 
@@ -88,27 +94,30 @@ abstract class ClientInvariant implements Invariant {
         Ledger ledger = ledger(request.key());
         boolean writes = !request.f().equals("read");
         List<Entry> current = ledger.current();
-        return new Begun(request.number(), ++now, current, ledger.latest(), writes ? begun(ledger, request) : null);
-    }
-
-    private Entry begun(Ledger ledger, ClientOperation write) {
-        return clocksDecide() ? ledger.begunLater(write.value()) : ledger.begun(write.value(), write.known());
+        return new Begun(
+                request.number(),
+                request.key(),
+                ++now,
+                current,
+                ledger.latest(),
+                writes ? ledger.begun(request.value(), request.known(), now) : null);
     }
 
     private @Nullable String ended(NodeId client, ClientOperation request, Begun begun) {
         if (request.outcome() != Outcome.OK) {
+            givenUp(begun);
             return null;
         }
         Entry written = begun.written;
         if (written != null) {
             ledger(request.key()).acknowledged(written, ++now);
-            return clocksDecide() ? written(client, request, written) : null;
+            return written(client, request, ledger(request.key()), written);
         }
         return read(client, request, ledger(request.key()), begun);
     }
 
     private Ledger ledger(String key) {
-        return ledgers.computeIfAbsent(key, each -> new Ledger());
+        return ledgers.computeIfAbsent(key, each -> new Ledger(options().clocksDecide()));
     }
 
     /** Whether the quorums of each read and each earlier acknowledged write overlap. */
@@ -116,46 +125,13 @@ abstract class ClientInvariant implements Invariant {
         return options != null && options.quorumsOverlap();
     }
 
-    private boolean clocksDecide() {
-        return options != null && options.clocksDecide();
-    }
-
-    /** Returns the versions of a key on all servers. */
-    final List<Version> stored(String key) {
-        return servers.values().stream()
-                .flatMap(server -> server.storage().keyspace().get(key).versions().stream())
-                .toList();
-    }
-
-    /** Describes an acknowledged write that no server has after a disk was wiped; null if there is none. */
-    final @Nullable String wipedWrite() {
-        Map<NodeId, DynamoServer> disks = new TreeMap<>(recovered);
-        servers.forEach(
-                (node, server) -> disks.compute(node, (same, earlier) -> server.isRunning() ? server : earlier));
-        if (disks.values().stream().noneMatch(server -> server.storage().disk() > 1)) {
-            return null;
-        }
-        for (Map.Entry<String, Ledger> key : ledgers.entrySet()) {
-            List<Object> values = disks.values().stream()
-                    .flatMap(server -> server.storage().everything(key.getKey()).values().stream())
-                    .toList();
-            for (Entry write : key.getValue().current()) {
-                if (!Ledger.isFound(write, values)) {
-                    return "after a disk was wiped, no server has the acknowledged write of " + write.value + " to key "
-                            + key.getKey();
-                }
-            }
-        }
-        return null;
-    }
-
     final DynamoOptions options() {
         return present(options, "a server has booted before clients act");
     }
 
-    /** Checks an acknowledged write if clocks decide; returns the violation, or null. */
+    /** Checks an acknowledged write or deletion; returns the violation, or null. */
     @Nullable
-    String written(NodeId client, ClientOperation write, Entry entry) {
+    String written(NodeId client, ClientOperation write, Ledger ledger, Entry entry) {
         return null;
     }
 

@@ -54,8 +54,6 @@ final class CopiesLast implements Invariant {
         /** The number of servers that must have the write. */
         int needed = 1;
 
-        boolean lostAReplica;
-
         Write(String key, Dot dot) {
             this.key = key;
             this.dot = dot;
@@ -124,7 +122,7 @@ final class CopiesLast implements Invariant {
             if (holds(earlier, write) && !known(earlier, write.key).versions().isEmpty()) {
                 recounts++;
                 weakerRecounts += write.needed < options().writeQuorum() ? 1 : 0;
-                write.lostAReplica |= !holds(server, write);
+
                 String message = count(write);
                 if (message != null) {
                     return "after " + node + " restarted, " + message;
@@ -161,29 +159,11 @@ final class CopiesLast implements Invariant {
         return count(write);
     }
 
-    /** Finds a write that the members lost in crashes, and that was still counted on a server that has since been removed. */
-    @Override
-    public @Nullable String ended() {
-        for (Write write : unverified()) {
-            if (write.lostAReplica && holders(write).stream().noneMatch(this::isMember)) {
-                return describe(write) + ", which left the cluster";
-            }
-        }
-        return null;
-    }
-
     /** Returns the writes that may never have been synced, and that only crashed servers had. */
     private List<Write> unverified() {
         return tracked().stream()
                 .filter(write -> !options().durable() && !holders(write).isEmpty() && down.containsAll(holders(write)))
                 .toList();
-    }
-
-    private boolean isMember(NodeId node) {
-        long newest = epochs.values().stream().mapToLong(epoch -> epoch).max().orElse(0);
-        return servers.values().stream()
-                .map(server -> server.storage().ownership().latest().view())
-                .anyMatch(view -> view.epoch() >= newest && view.diskOf(node) > 0);
     }
 
     private List<Write> tracked() {

@@ -30,10 +30,10 @@ public final class Differences {
         this.up = up;
     }
 
-    /** Returns all differences between some servers, given all servers that are up. */
-    public static List<Disagreement> between(Map<NodeId, DynamoServer> servers, Set<NodeId> up) {
+    /** Returns all differences between some servers, given all servers that are up and the administrator's latest epoch. */
+    public static List<Disagreement> between(Map<NodeId, DynamoServer> servers, Set<NodeId> up, long epoch) {
         Differences differences = new Differences(servers, up);
-        differences.search();
+        differences.search(epoch);
         return differences.found;
     }
 
@@ -66,22 +66,18 @@ public final class Differences {
         return null;
     }
 
-    private void search() {
-        long latest = servers.values().stream()
-                .mapToLong(server -> ownership(server).epoch())
-                .max()
-                .orElse(0);
+    private void search(long latest) {
         for (Map.Entry<NodeId, DynamoServer> each : servers.entrySet()) {
             PartitionOwnership ownership = ownership(each.getValue());
             if (ownership.epoch() < latest) {
-                add(each.getKey() + " has the view of epoch " + ownership.epoch() + ", but others have epoch "
+                add(each.getKey() + " has the view of epoch " + ownership.epoch() + ", but the latest is epoch "
                         + latest);
             } else if (!ownership.missing().isEmpty()) {
                 add(each.getKey() + " has not yet fetched the keys of "
                         + Counted.of(ownership.missing().size(), "partition") + missingSources(each.getValue()));
             }
         }
-        if (found.isEmpty() && latest > 0) {
+        if (found.isEmpty() && !servers.isEmpty()) {
             compareOwners();
         }
     }

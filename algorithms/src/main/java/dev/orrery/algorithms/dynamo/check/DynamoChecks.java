@@ -18,7 +18,8 @@ public final class DynamoChecks {
                                 + " during membership changes. Other quorums do not guarantee it. For those, the"
                                 + " check reports how often a write is missed, compared with the theory of Bailis et"
                                 + " al. (VLDB 2012). If clocks resolve conflicts, no server may drop an acknowledged"
-                                + " write for an older one, regardless of the quorums. A violation means that the"
+                                + " write for an older one, regardless of the quorums. With any quorums, all acknowledged writes and"
+                                + " deletions are audited at the end, on the disks that were neither wiped nor removed. A violation means that the"
                                 + " store has lost a write or is temporarily hiding it.",
                         NoLostWrites::new),
                 new Check.OnNodes(
@@ -33,7 +34,7 @@ public final class DynamoChecks {
                         "An acknowledged write is stored on W different servers, including hints, even after some of"
                                 + " them have crashed (DeCandia et al., 2007, §4.5 and §4.6). This is checked when"
                                 + " the write is acknowledged and after each restart. After a membership change, earlier writes need"
-                                + " only one replica. A violation means that fewer than W crashes may destroy the write.",
+                                + " only one replica, which no-lost-writes audits. A violation means that fewer than W crashes may destroy the write.",
                         CopiesLast::new),
                 new Check.OnNodes(
                         BalancedRing.NAME,

@@ -1,10 +1,14 @@
 package dev.orrery.algorithms.dynamo.check;
 
+import dev.orrery.algorithms.dynamo.version.Siblings.Version;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,33 +23,57 @@ final class Ledger {
     /** The acknowledged writes that no acknowledged write has replaced. */
     private final List<Entry> current = new ArrayList<>();
 
-    /** The writes that are not acknowledged, pending or not. */
+    /** If clocks decide, the writes that may still get a timestamp. */
     private final List<Entry> open = new ArrayList<>();
+    /** If clocks decide, the logical time by which the latest write of each value had its timestamp. Null stands for deletions. */
+    private final Map<@Nullable Object, Long> stampedBy = new LinkedHashMap<>();
+
+    /** If clocks decide, the version that the servers keep, and the logical time at which it was first seen. */
+    private @Nullable Object winner;
+
+    private long winsSince;
+
+    private final boolean clocksDecide;
 
     /** The last acknowledged writes, the latest first, replaced or not. */
     private final List<Entry> latest = new ArrayList<>();
 
     private long firstReplacedAt = NEVER;
 
+    Ledger(boolean clocksDecide) {
+        this.clocksDecide = clocksDecide;
+    }
+
     /** A write, or the deletion of the key. */
     static final class Entry {
         /** The written value, or null for a deletion. */
         final @Nullable Object value;
 
+        private final long begunAt;
         private final List<Entry> replaced = new ArrayList<>();
         private final List<Entry> replacedBy = new ArrayList<>();
         private long replacedAt = NEVER;
 
-        private Entry(@Nullable Object value) {
+        private Entry(@Nullable Object value, long begunAt) {
+            this.begunAt = begunAt;
             this.value = value;
         }
     }
 
-    /** Adds a write that replaces the values its client has read. It also replaces an earlier write of the same value, since reads cannot tell them apart. */
-    Entry begun(@Nullable Object value, List<Object> known) {
-        Entry entry = new Entry(value);
-        List<Object> replaced = new ArrayList<>(known);
-        if (value != null && !known.contains(value)) {
+    /**
+     * Adds a write. It replaces the values that its client has read or, if clocks decide, all acknowledged values. It also replaces an
+     * earlier write of the same value, since reads cannot tell them apart.
+     */
+    Entry begun(@Nullable Object value, List<Object> known, long at) {
+        Entry entry = new Entry(value, at);
+        List<@Nullable Object> replaced = new ArrayList<>();
+        if (clocksDecide) {
+            current.forEach(each -> replaced.add(each.value));
+            open.add(entry);
+        } else {
+            replaced.addAll(known);
+        }
+        if (!replaced.contains(value)) {
             replaced.add(value);
         }
         for (Object old : replaced) {
@@ -61,29 +89,16 @@ final class Ledger {
         return entry;
     }
 
-    /**
-     * Adds a write that replaces all acknowledged ones, since clocks decide and not what its client has read. Of two writes at the same time, either
-     * may replace the other.
-     */
-    Entry begunLater(@Nullable Object value) {
-        List<Object> earlier = new ArrayList<>();
-        for (Entry each : current) {
-            if (each.value != null) {
-                earlier.add(each.value);
-            }
+    /** Records that a write cannot get a timestamp after a logical time. */
+    void stamped(Entry entry, long at) {
+        if (open.remove(entry)) {
+            stampedBy.put(entry.value, at);
         }
-        Entry entry = begun(value, earlier);
-        for (Entry other : open) {
-            other.replacedBy.add(entry);
-            entry.replacedBy.add(other);
-        }
-        open.add(entry);
-        return entry;
     }
 
     /** Marks a write as acknowledged; reads that start later should not return the values that it replaced. */
     void acknowledged(Entry entry, long at) {
-        open.remove(entry);
+        stamped(entry, at);
         if (entry.value != null && entry.replacedAt == NEVER) {
             current.add(entry);
         }
@@ -125,15 +140,35 @@ final class Ledger {
         return firstReplacedAt;
     }
 
-    /** Whether a write is among some values, or they and deletions replaced it. */
-    static boolean isFound(Entry entry, List<Object> values) {
-        return isFound(entry, values, new LinkedHashSet<>());
+    /** Returns whether a write is among some values, or they or a deletion replaced it. */
+    boolean isFound(Entry entry, List<Object> values) {
+        if (clocksDecide) {
+            return mayBeLater(values.isEmpty() ? null : values.get(0), entry);
+        }
+        Set<Entry> seen = new LinkedHashSet<>();
+        Deque<Entry> newer = new ArrayDeque<>();
+        for (Entry each = entry; each != null; each = newer.poll()) {
+            if (each.value == null || values.contains(each.value)) {
+                return true;
+            }
+            each.replacedBy.stream().filter(seen::add).forEach(newer::add);
+        }
+        return false;
     }
 
-    private static boolean isFound(Entry entry, List<Object> values, Set<Entry> seen) {
-        if (entry.value == null || values.contains(entry.value)) {
-            return true;
+    /** Returns whether a write of a value, or a deletion, can have a later timestamp than an entry if all clocks are correct. */
+    private boolean mayBeLater(@Nullable Object value, Entry entry) {
+        return stampedBy.getOrDefault(value, 0L) > entry.begunAt
+                || open.stream().anyMatch(other -> Objects.equals(other.value, value));
+    }
+
+    /** Returns whether the version that the servers keep when a write is acknowledged is older than that write. */
+    boolean isOlder(Version kept, Entry acknowledged) {
+        if (!kept.equals(winner)) {
+            winner = kept;
+            winsSince = stampedBy.getOrDefault(acknowledged.value, NEVER);
         }
-        return seen.add(entry) && entry.replacedBy.stream().anyMatch(newer -> isFound(newer, values, seen));
+        boolean isSame = Objects.equals(kept.value(), acknowledged.value);
+        return !isSame && (winsSince < acknowledged.begunAt || !mayBeLater(kept.value(), acknowledged));
     }
 }

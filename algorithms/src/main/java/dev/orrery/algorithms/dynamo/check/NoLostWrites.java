@@ -1,20 +1,24 @@
 package dev.orrery.algorithms.dynamo.check;
 
+import dev.orrery.algorithms.dynamo.DynamoServer;
 import dev.orrery.algorithms.dynamo.check.Ledger.Entry;
 import dev.orrery.algorithms.dynamo.client.ClientOperation;
 import dev.orrery.algorithms.dynamo.version.Siblings;
 import dev.orrery.algorithms.dynamo.version.Siblings.Version;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A read finds all writes that were acknowledged before it started, or their replacements. */
+/** A read finds all writes that were acknowledged before it started, or their replacements. At the end, the disks must have them too. */
 final class NoLostWrites extends ClientInvariant {
     static final String NAME = "no-lost-writes";
 
     private final Staleness staleness = new Staleness();
+    private final RemainingDisks disks = new RemainingDisks();
     private long reads;
     private long stale;
     private long writes;
@@ -31,9 +35,9 @@ final class NoLostWrites extends ClientInvariant {
             return null;
         }
         reads++;
-        staleness.read(read.found(), begun.latest());
+        staleness.read(ledger, read.found(), begun.latest());
         for (Entry entry : begun.current()) {
-            if (!Ledger.isFound(entry, read.found())) {
+            if (!ledger.isFound(entry, read.found())) {
                 stale++;
                 return quorumsOverlap()
                         ? client + " read " + read.found() + " from key " + read.key() + " but missed " + entry.value
@@ -46,23 +50,55 @@ final class NoLostWrites extends ClientInvariant {
 
     @Override
     @Nullable
-    String written(NodeId client, ClientOperation write, Entry entry) {
+    String written(NodeId client, ClientOperation write, Ledger ledger, Entry entry) {
         writes++;
-        List<Version> stored = stored(write.key());
+        if (!options().clocksDecide()) {
+            return null;
+        }
+        List<Version> stored = disks.surviving(write.key(), ledger, options());
         List<Object> values = Siblings.values(stored);
-        if (stored.isEmpty() || Ledger.isFound(entry, values)) {
+        if (stored.isEmpty() || !ledger.isOlder(stored.get(0), entry)) {
             return null;
         }
         String kept = values.isEmpty() ? "an older deletion" : values.get(0) + ", an older write";
-        return client + " wrote " + write.value() + " to key " + write.key()
+        return client + (write.value() == null ? " deleted key " : " wrote " + write.value() + " to key ") + write.key()
                 + ", which was acknowledged, but the servers keep " + kept
                 + " because an incorrect clock gave it a later timestamp";
     }
 
-    /** Finds the losses that no read has shown, for example because the store no longer responds. */
+    @Override
+    public void booted(NodeId node, Process process) {
+        super.booted(node, process);
+        if (process instanceof DynamoServer server) {
+            disks.booted(node, server);
+        }
+    }
+
+    @Override
+    public void diskLost(NodeId node) {
+        disks.lost(node);
+    }
+
+    /** Finds the losses that no read has shown. */
     @Override
     public @Nullable String ended() {
-        return wipedWrite();
+        for (Map.Entry<String, Ledger> key : ledgers.entrySet()) {
+            Ledger ledger = key.getValue();
+            List<Object> values = Siblings.values(disks.surviving(key.getKey(), ledger, options()));
+            for (Entry write : ledger.current()) {
+                if (!ledger.isFound(write, values) || (values.isEmpty() && !disks.mayHaveDeleted(key.getKey()))) {
+                    return "at the end, the remaining servers have lost the acknowledged write of " + write.value
+                            + " to key " + key.getKey();
+                }
+            }
+            for (Object value : values) {
+                if (ledger.replacedAt(value) != Ledger.NEVER) {
+                    return "at the end, key " + key.getKey() + " still has the value " + value
+                            + ", which an acknowledged deletion or write had removed";
+                }
+            }
+        }
+        return null;
     }
 
     @Override
@@ -92,13 +128,10 @@ final class NoLostWrites extends ClientInvariant {
 
     @Override
     public @Nullable String notExercised() {
-        if (writes > 0) {
-            return null;
-        }
-        if (reads == 0) {
-            return "no read followed an acknowledged write";
+        if (writes == 0) {
+            return "no write was acknowledged";
         }
         // These quorums allow stale reads, so they are only measured.
-        return quorumsOverlap() ? null : evidence();
+        return notGuaranteed() == null || options().clocksDecide() ? null : evidence();
     }
 }

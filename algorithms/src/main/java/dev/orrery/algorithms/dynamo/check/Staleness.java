@@ -25,12 +25,12 @@ final class Staleness {
      *
      * @param latest the last {@value #VERSIONS} writes, the latest first; the read is ignored if there are fewer
      */
-    void read(List<Object> found, List<Entry> latest) {
+    void read(Ledger ledger, List<Object> found, List<Entry> latest) {
         if (latest.size() < VERSIONS) {
             return;
         }
         reads++;
-        for (int k = 0; k < VERSIONS && !Ledger.isFound(latest.get(k), found); k++) {
+        for (int k = 0; k < VERSIONS && !ledger.isFound(latest.get(k), found); k++) {
             missed[k]++;
         }
     }

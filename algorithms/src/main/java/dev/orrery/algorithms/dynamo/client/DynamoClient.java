@@ -5,6 +5,7 @@ import dev.orrery.algorithms.dynamo.client.ClientMessage.Get;
 import dev.orrery.algorithms.dynamo.client.ClientMessage.Put;
 import dev.orrery.algorithms.dynamo.client.ClientMessage.Unavailable;
 import dev.orrery.algorithms.dynamo.version.Siblings;
+import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.driver.DriverConfig.Hedging;
 import dev.orrery.sim.node.Host;
@@ -48,6 +49,7 @@ public final class DynamoClient implements Client {
     private final Map<NodeId, Long> resting = new TreeMap<>();
 
     private long lastWrite;
+    private long lastWallTime;
     private ClientOperation latest =
             new ClientOperation(0, READ, "", null, List.of(), ClientOperation.Outcome.GIVEN_UP, List.of());
     private ClientOperation before = latest;
@@ -60,7 +62,7 @@ public final class DynamoClient implements Client {
      * @param patienceNanos the time for which it waits for one server, unless the driver has one; more than 0
      * @param restNanos the time for which it avoids a silent server, more than 0
      * @param readsFirst whether it reads a key before it writes; otherwise it replaces the versions that it read last
-     * @param timesWrites whether the number of a write is its time by this client's wall clock
+     * @param timesWrites whether a write has its time by this client's wall clock
      */
     public DynamoClient(
             Host host,
@@ -87,6 +89,11 @@ public final class DynamoClient implements Client {
     /** The request before the {@link #latest}. */
     public ClientOperation before() {
         return before;
+    }
+
+    @Override
+    public void receive(NodeId from, Message message) {
+        RestartGuard.respond(host, from, message);
     }
 
     @Override
@@ -317,10 +324,11 @@ public final class DynamoClient implements Client {
         @Override
         Message message() {
             // Like the monotonic clock, the number increases over all incarnations of the client.
-            lastWrite = Math.max(
-                    lastWrite + 1,
-                    timesWrites ? host.clock().wall() : host.clock().monotonic());
-            return new Put(host.self(), lastWrite, key, knownOf(key).seen(), value);
+            long now = host.clock().monotonic();
+            lastWrite = Math.max(lastWrite + 1, now);
+            lastWallTime = timesWrites ? Math.max(lastWallTime + 1, host.clock().wall()) : 0;
+            return new Put(
+                    host.self(), lastWrite, lastWallTime, now, key, knownOf(key).seen(), value);
         }
 
         @Override

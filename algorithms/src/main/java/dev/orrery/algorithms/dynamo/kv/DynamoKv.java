@@ -237,10 +237,17 @@ public final class DynamoKv implements SystemProvider {
         return true;
     }
 
-    /** A message that is held for longer than the grace period may bring a deleted value back. */
+    /** Last-write-wins relies on clocks. A message that is held for longer than the grace period may bring a deleted value back. */
     @Override
     public boolean tolerates(String fault, Options options) {
-        return options.get(TOMBSTONE_GRACE) >= LONG_GRACE_NANOS || !HOLDING_MESSAGES.contains(fault);
+        if (fault.startsWith("clock-")) {
+            return options.get(CONFLICTS).equals("siblings");
+        }
+        boolean movesKeysInHints = fault.endsWith("-node")
+                && (options.get(SLOPPY)
+                        || options.get(READ_QUORUM) + options.get(WRITE_QUORUM) <= options.get(REPLICAS));
+        return options.get(TOMBSTONE_GRACE) >= LONG_GRACE_NANOS
+                || !(movesKeysInHints || HOLDING_MESSAGES.contains(fault));
     }
 
     /** A lost server stays on the ring, so requests to a random quorum keep failing. */

@@ -49,6 +49,9 @@ final class DynamoKvCluster implements Cluster {
     /** By epoch, the partition table. All servers compute the same one, so it is shared. */
     private final Map<Long, PartitionTable> tables = new TreeMap<>();
 
+    /** The latest incarnation of each server, which may have crashed. */
+    private final Map<NodeId, DynamoServer> latest = new TreeMap<>();
+
     DynamoKvCluster(
             List<NodeId> servers,
             Map<NodeId, Integer> weights,
@@ -70,6 +73,7 @@ final class DynamoKvCluster implements Cluster {
     public Process server(Host host) {
         DynamoServer server = new DynamoServer(host, options, rules, this::table, administrator);
         zones.put(host.self(), options.acrossZones() ? host.zone() : "");
+        latest.put(host.self(), server);
         recorder.booted(host.self(), server);
         requests.booted(host.self(), weights.getOrDefault(host.self(), 1), server::requests);
         return server;
@@ -142,7 +146,23 @@ final class DynamoKvCluster implements Cluster {
         // No heal helps such a server, so it counts even if it was not healed.
         String stuck = Differences.stuckAfterWipes(recorder.up());
         return stuck == null
-                ? Differences.between(compared, recorder.up().keySet())
+                ? Differences.between(compared, recorder.up().keySet(), administrator.epoch())
                 : List.of(new Disagreement(null, stuck));
+    }
+
+    /** Returns true until the server has delivered its hints, and the other members have fetched its keys. */
+    @Override
+    public boolean dependsOn(NodeId server) {
+        long leftIn = 1
+                + administrator.views().stream()
+                        .filter(view -> view.diskOf(server) > 0)
+                        .mapToLong(View::epoch)
+                        .max()
+                        .orElse(0);
+        DynamoServer leaving = recorder.up().get(server);
+        return (leaving != null
+                        && !(leaving.hasKeysOf(leftIn)
+                                && leaving.storage().hints().isEmpty()))
+                || administrator.members().stream().map(latest::get).anyMatch(member -> !member.hasKeysOf(leftIn));
     }
 }

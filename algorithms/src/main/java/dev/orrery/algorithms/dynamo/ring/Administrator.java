@@ -16,7 +16,7 @@ public final class Administrator {
     private final int leastMembers;
     private final List<View> views = new ArrayList<>();
     private final Map<NodeId, Integer> disks = new TreeMap<>();
-    private final Map<NodeId, Integer> announced = new TreeMap<>();
+    private final Map<Long, Long> issued = new TreeMap<>();
 
     /**
      * Creates a cluster.
@@ -33,15 +33,14 @@ public final class Administrator {
         return List.copyOf(views);
     }
 
-    /** Returns all views, and records that a server is responsible for spreading them. */
-    public List<View> announceTo(NodeId server) {
-        announced.put(server, views.size());
-        return views();
+    /** Returns the epoch of the latest view. */
+    public long epoch() {
+        return views.size();
     }
 
-    /** Returns the latest epoch that was announced to a server, and at least the first. */
-    public long announcedEpoch(NodeId server) {
-        return announced.getOrDefault(server, 1);
+    /** Returns the time in nanoseconds at which a view was issued, which is now if no server has asked before. */
+    public long issuedAt(View view, long now) {
+        return Math.min(now, issued.computeIfAbsent(view.epoch(), first -> now));
     }
 
     /** The current members. */

@@ -36,6 +36,7 @@ public final class Storage {
 
     private PartitionOwnership ownership;
     private int disk;
+    private boolean hasDropped;
 
     /** The objects of a partition that this server owned up to an epoch. */
     private record Former(long until, SortedMap<String, Siblings> objects) {}
@@ -59,6 +60,7 @@ public final class Storage {
         if (record instanceof Stored stored) {
             keyspace.set(stored.key(), stored.siblings());
         } else if (record instanceof Dropped dropped) {
+            hasDropped = true;
             keyspace.set(dropped.key(), Siblings.UNKNOWN);
         } else if (record instanceof Hinted hinted) {
             hints.computeIfAbsent(hinted.home(), home -> new TreeMap<>())
@@ -120,7 +122,12 @@ public final class Storage {
     public Siblings everything(String key) {
         Former earlier = former.get(keyspace.partitionOf(key));
         Siblings before = earlier == null ? Siblings.UNKNOWN : earlier.objects.getOrDefault(key, Siblings.UNKNOWN);
-        return keyspace.get(key).merge(hinted(key)).merge(before);
+        return withHints(key).merge(before);
+    }
+
+    /** Returns whether any tombstone was dropped. */
+    public boolean hasDropped() {
+        return hasDropped;
     }
 
     /** Returns the number of keys with a value in a partition that this server owns, or has given up in its latest view. */
@@ -162,9 +169,9 @@ public final class Storage {
         return hints;
     }
 
-    /** Returns the siblings of a key in all hints. */
-    private Siblings hinted(String key) {
-        Siblings known = Siblings.UNKNOWN;
+    /** Returns the siblings of a key, including all hints. */
+    public Siblings withHints(String key) {
+        Siblings known = keyspace.get(key);
         for (SortedMap<String, Hinted> waiting : hints.values()) {
             Hinted hint = waiting.get(key);
             known = hint == null ? known : known.merge(hint.object().siblings());

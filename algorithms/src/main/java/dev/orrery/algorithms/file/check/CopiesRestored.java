@@ -38,7 +38,7 @@ final class CopiesRestored extends FileInvariant {
         if (process instanceof BlockServer server) {
             missing.sample(server.now());
         }
-        return null;
+        return super.touched(node, process);
     }
 
     @Override

@@ -17,8 +17,11 @@ abstract class FileInvariant implements Invariant {
     /** The same for block servers. */
     private static final int FEW_SERVERS = 100;
 
+    private static final long LOOK_NANOS = 1_000_000_000;
+
     private final FileSystemState state = new FileSystemState();
     private long skipped;
+    private long nextLook;
 
     boolean isHealed;
 
@@ -45,6 +48,21 @@ abstract class FileInvariant implements Invariant {
     @Override
     public final void crashed(NodeId node) {
         state.down(node);
+    }
+
+    @Override
+    public final void diskLost(NodeId node) {
+        state.diskLost(node);
+    }
+
+    /** Checks by virtual time too, because a quiet run has few events. */
+    @Override
+    public @Nullable String touched(NodeId node, Process process) {
+        if (!(process instanceof BlockServer server) || server.now() < nextLook) {
+            return null;
+        }
+        nextLook = server.now() + LOOK_NANOS;
+        return swept();
     }
 
     @Override

@@ -40,6 +40,8 @@ public final class FileSystemState {
     private final Set<NodeId> starting = new TreeSet<>();
 
     private final Set<NodeId> down = new TreeSet<>();
+    /** The servers whose disks have been wiped or removed since they last read them. */
+    private final Set<NodeId> lost = new TreeSet<>();
 
     /** A block of a file, with its first byte there. */
     public record FileBlock(String path, long offset, long size, BlockId id) {}
@@ -55,6 +57,7 @@ public final class FileSystemState {
         if (process instanceof MetadataServer server) {
             findFurthest();
             metadata.put(node, server);
+            lost.remove(node);
         } else if (process instanceof BlockServer server) {
             disk(node);
             blocks.put(node, server);
@@ -75,6 +78,19 @@ public final class FileSystemState {
     /** Records that a server is down. */
     public void down(NodeId node) {
         down.add(node);
+    }
+
+    void diskLost(NodeId node) {
+        disk(node);
+        lost.add(node);
+    }
+
+    boolean hasLostAllMetadata() {
+        return lost.containsAll(metadata.keySet());
+    }
+
+    boolean isLost(NodeId node) {
+        return lost.contains(node);
     }
 
     /** Returns the names of the metadata server that has applied the longest part of the log; null if none has started. */
@@ -104,6 +120,7 @@ public final class FileSystemState {
         BlockServer server = starting.contains(node) ? blocks.get(node) : null;
         if (server != null && server.isRunning()) {
             starting.remove(node);
+            lost.remove(node);
             BlockServer before = disks.put(node, server);
             if (before != null) {
                 Deque<BlockServer> all = earlier.computeIfAbsent(node, first -> new ArrayDeque<>());
@@ -141,7 +158,7 @@ public final class FileSystemState {
             }
             if (each.store().contains(id)) {
                 return each.equals(latest)
-                        ? " went down with COPIES"
+                        ? (isLost(node) ? " lost the disk with COPIES" : " went down with COPIES")
                         : " had a replica but restarted " + (isEmpty ? "with an empty disk" : "without it");
             }
             isEmpty = each.store().recovered() == 0;

@@ -30,11 +30,15 @@ final class NoLostFile extends FileInvariant {
         long blockBytes = disks.values().iterator().next().options().blockBytes();
         List<FileBlock> blocks = FileSystemState.blocks(names, blockBytes);
         List<FileBlock> lost = blocks.stream()
-                .filter(block -> disks.values().stream()
-                        .noneMatch(server -> server.store().contains(block.id())))
+                .filter(block -> disks.entrySet().stream()
+                        .noneMatch(
+                                disk -> disk.getValue().store().contains(block.id()) && !state().isLost(disk.getKey())))
                 .toList();
         if (!lost.isEmpty()) {
             return describe(lost);
+        }
+        if (!blocks.isEmpty() && state().hasLostAllMetadata()) {
+            return "all files are lost, because no metadata server has its disk any more";
         }
         hadData |= !blocks.isEmpty();
         evidence = switch (blocks.size()) {

@@ -7,19 +7,26 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
  * While clients request the lock, one of them acquires it within a time bound. Each network fault can cost a correct lock another lease,
- * so the default bound starts again when such a fault starts or ends. A long stall that never ends is not shown as passed.
+ * so the default bound starts again when such a fault starts or ends. It does not count the time in which a lock service has no quorum.
+ * A long stall that never ends is not shown as passed.
  */
 public final class DeadlockFree implements HistoryCheck {
+    /** The name, among the faults of a history, of a period in which the lock service cannot grant the lock. */
+    public static final String NO_QUORUM = "no-quorum";
+
     private static final String NAME = "deadlock-free";
     private static final int NONE = -1;
     private static final Pattern NETWORK_FAULT =
-            Pattern.compile("(start|stop)-(partition|clog|loss|corrupt|delay|bandwidth)");
+            Pattern.compile("(start|stop)-(partition|clog|loss|corrupt|delay|bandwidth|" + NO_QUORUM + ")");
 
     private final long patience;
     private final long suspicious;
@@ -28,6 +35,9 @@ public final class DeadlockFree implements HistoryCheck {
 
     /** The times at which the bound starts again. */
     private final NavigableSet<Long> restarts = new TreeSet<>();
+
+    /** Whether the lock service has a quorum, from each time at which that changes. */
+    private final NavigableMap<Long, Boolean> quorum = new TreeMap<>();
 
     private int waiting = NONE;
     private long since;
@@ -69,6 +79,9 @@ public final class DeadlockFree implements HistoryCheck {
             history.effectiveFaults().stream()
                     .filter(fault -> NETWORK_FAULT.matcher(fault.f()).matches())
                     .forEach(fault -> restarts.add(fault.at()));
+            history.faults().stream()
+                    .filter(fault -> fault.f().endsWith(NO_QUORUM))
+                    .forEach(fault -> quorum.put(fault.at(), fault.f().startsWith("stop-")));
         }
         for (History.Event event : history.events()) {
             Operation operation = event.operation();
@@ -114,12 +127,12 @@ public final class DeadlockFree implements HistoryCheck {
                             + " to the end, but a lease may still expire: set 'duration' above "
                             + Durations.brief(Durations.plus(since, patience)) + lastFault(history));
         }
-        if (waiting != NONE && history.lastAt() - since > patience) {
+        if (waiting != NONE && history.lastAt() - since > patience && hasQuorum(history.lastAt())) {
             return CheckResult.inconclusive(
                     NAME,
                     restarts.higher(since) != null
                             ? "no client acquired the lock from " + Durations.brief(since)
-                                    + " to the end, but network faults continued: add a 'heal' at least "
+                                    + " to the end, but faults continued: add a 'heal' at least "
                                     + Durations.format(patience) + " before the end"
                             : "the last requests for the lock failed, and the run ended before the next response");
         }
@@ -139,7 +152,7 @@ public final class DeadlockFree implements HistoryCheck {
                                         + Durations.brief(longest) + " without any acquisition")
                         .notExercisedIf(
                                 waiting != NONE && history.lastAt() - since > suspicious,
-                                "the run ended before the lock had recovered from a network fault");
+                                "the run ended before the lock had recovered from a fault");
     }
 
     /** Whether the bound is exceeded by now. */
@@ -159,10 +172,15 @@ public final class DeadlockFree implements HistoryCheck {
         long most = 0;
         long start = from;
         for (long restart : restarts.subSet(from, to)) {
-            most = Math.max(most, restart - start);
+            most = Math.max(most, hasQuorum(start) ? restart - start : 0);
             start = restart;
         }
-        return Math.max(most, to - start);
+        return Math.max(most, hasQuorum(start) ? to - start : 0);
+    }
+
+    private boolean hasQuorum(long at) {
+        Map.Entry<Long, Boolean> change = quorum.floorEntry(at);
+        return change == null || change.getValue();
     }
 
     /** Returns the violation. Its first operation dates it, so that is the request at which the bound was exceeded. */
@@ -179,7 +197,9 @@ public final class DeadlockFree implements HistoryCheck {
     /** Describes the last fault that began before the stall, which often is its cause. */
     private String lastFault(History history) {
         return history.effectiveFaults().stream()
-                .filter(fault -> fault.at() <= since && !fault.f().startsWith("stop-"))
+                .filter(fault -> fault.at() <= since
+                        && !fault.f().startsWith("stop-")
+                        && !fault.f().endsWith(NO_QUORUM))
                 .reduce((earlier, later) -> later)
                 .map(fault -> "; the last fault before that, at " + Durations.format(fault.at()) + ": " + fault.what())
                 .orElse("");

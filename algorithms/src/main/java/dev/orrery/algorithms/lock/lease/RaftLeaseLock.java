@@ -11,6 +11,7 @@ import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.group.GroupMember;
+import dev.orrery.algorithms.raft.kv.RaftRoster;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.driver.Driver;
@@ -61,26 +62,34 @@ public final class RaftLeaseLock extends ReplicatedLock {
         Lease lease = LeaseOptions.renewedLease(options);
         long poll = options.get(POLL);
         RaftOptions raft = RaftOptions.embedded(ReadMode.READ_INDEX, options.get(SnapshotOptions.AFTER));
+        RaftRoster roster = new RaftRoster(servers);
         return new LockAlgorithm() {
+            @Override
+            public List<List<NodeId>> electorates() {
+                return roster.electorates();
+            }
+
             @Override
             public Process server(Host host) {
                 LeaseTable table = new LeaseTable();
-                return new GroupMember<>(
-                                host,
-                                servers,
-                                raft,
-                                new RaftRules(),
-                                table,
-                                EffectListener.NONE,
-                                commands -> new Lessor(host, table, commands, lease.checkInterval(), rules))
-                        .raft();
+                return roster.booted(
+                        host.self(),
+                        new GroupMember<>(
+                                        host,
+                                        servers,
+                                        raft,
+                                        new RaftRules(),
+                                        table,
+                                        EffectListener.NONE,
+                                        commands -> new Lessor(host, table, commands, lease.checkInterval(), rules))
+                                .raft());
             }
 
             @Override
             public DistributedLock lock(Host host, Driver driver) {
-                CommandClient keepAlives = commands(host, driver.another(), servers, lease, retryNanos);
+                CommandClient keepAlives = commands(host, driver.another(), roster, lease, retryNanos);
                 LeaseSession session = new LeaseSession(host, keepAlives, lease);
-                CommandClient table = commands(host, driver, servers, lease, retryNanos);
+                CommandClient table = commands(host, driver, roster, lease, retryNanos);
                 return new LeaseLock(host, session, table, poll, lease.keepAliveInterval(), rules);
             }
         };

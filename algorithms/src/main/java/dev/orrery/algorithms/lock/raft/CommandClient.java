@@ -10,6 +10,7 @@ import dev.orrery.sim.system.Invocation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A client of a replicated table. It sends one command at a time, in order; arguments and answers are numbers. */
@@ -43,9 +44,9 @@ public final class CommandClient {
      * @param driver decides on servers, retries and delays, as far as it is configured
      * @param retryNanos the time after which a command is sent to another server, unless the driver has one; more than 0
      */
-    public CommandClient(Host host, Driver driver, List<NodeId> servers, long retryNanos) {
+    public CommandClient(Host host, Driver driver, Supplier<List<NodeId>> servers, long retryNanos) {
         this.host = host;
-        table = new SessionClient(host, driver, () -> servers, retryNanos, f -> false);
+        table = new SessionClient(host, driver, servers, retryNanos, f -> false);
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.lock.LockRules;
 import dev.orrery.algorithms.lock.queue.Lease;
 import dev.orrery.algorithms.lock.queue.LeaseOptions;
 import dev.orrery.algorithms.lock.system.LockAlgorithm;
+import dev.orrery.algorithms.raft.kv.RaftRoster;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
@@ -56,16 +57,23 @@ public final class RaftLock extends ReplicatedLock {
         int permits = options.get(PERMITS).intValue();
         long delay = options.get(LeaseOptions.LOCK_DELAY);
         long tick = lease.checkInterval(options.get(LeaseOptions.EXPIRY_INTERVAL));
+        RaftRoster roster = new RaftRoster(servers);
         return new LockAlgorithm() {
+            @Override
+            public List<List<NodeId>> electorates() {
+                return roster.electorates();
+            }
+
             @Override
             public Process server(Host host) {
                 LockTable table = new LockTable(lease.nanos() + TableClock.slack(tick), permits, delay);
-                return TableClock.server(host, servers, table, tick, options.get(SnapshotOptions.AFTER));
+                return roster.booted(
+                        host.self(), TableClock.server(host, servers, table, tick, options.get(SnapshotOptions.AFTER)));
             }
 
             @Override
             public DistributedLock lock(Host host, Driver driver) {
-                CommandClient table = commands(host, driver, servers, lease, retryNanos);
+                CommandClient table = commands(host, driver, roster, lease, retryNanos);
                 return new RaftLockClient(host, table, lease, poll, permits);
             }
         };

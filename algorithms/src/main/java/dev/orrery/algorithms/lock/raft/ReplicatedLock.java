@@ -4,10 +4,10 @@ import dev.orrery.algorithms.lock.check.LeaseKept;
 import dev.orrery.algorithms.lock.queue.Lease;
 import dev.orrery.algorithms.lock.system.LockProvider;
 import dev.orrery.algorithms.raft.kv.RaftKv;
+import dev.orrery.algorithms.raft.kv.RaftRoster;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
-import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
@@ -41,6 +41,11 @@ public abstract class ReplicatedLock extends LockProvider {
         return true;
     }
 
+    @Override
+    public final boolean tolerates(String fault, Options options) {
+        return fault.endsWith("-node") || super.tolerates(fault, options);
+    }
+
     /** The last node is the resource, and the others form a Raft group. */
     @Override
     public final boolean survivesLossOf(int server, int servers, Options options) {
@@ -71,10 +76,9 @@ public abstract class ReplicatedLock extends LockProvider {
     }
 
     /** Creates a client's connection to the servers. It tries another server at least once per keep-alive interval. */
-    protected static CommandClient commands(
-            Host host, Driver driver, List<NodeId> servers, Lease lease, long retryNanos) {
+    protected static CommandClient commands(Host host, Driver driver, RaftRoster roster, Lease lease, long retryNanos) {
         return new CommandClient(
-                host, driver, servers, Math.max(1, Math.min(retryNanos, lease.keepAliveInterval() / 2)));
+                host, driver, roster::allServers, Math.max(1, Math.min(retryNanos, lease.keepAliveInterval() / 2)));
     }
 
     @Override

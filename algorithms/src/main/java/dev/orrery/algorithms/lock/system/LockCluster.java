@@ -26,6 +26,7 @@ final class LockCluster implements Cluster {
     private final NodeId resource;
     private final boolean fencing;
     private final boolean reentrant;
+    private final boolean byMajority;
     private final long retryNanos;
     private final LockRules rules;
     private final LockRules holderRules;
@@ -49,6 +50,7 @@ final class LockCluster implements Cluster {
         this.resource = resource;
         this.fencing = fencing;
         this.reentrant = reentrant;
+        this.byMajority = byMajority;
         this.retryNanos = retryNanos;
         this.rules = rules;
         this.holderRules = holderRules;
@@ -99,7 +101,18 @@ final class LockCluster implements Cluster {
 
     @Override
     public Observer observer() {
-        return Observer.all(terms, stallReason.conditions, stallReason);
+        return Observer.all(terms, stallReason.conditions, stallReason, new QuorumRecorder(this::hasQuorum));
+    }
+
+    /** Peers are no lock service: a lock that waits for a dead peer is deadlocked. */
+    private boolean hasQuorum() {
+        if (!byMajority && running.size() != 1) {
+            return true;
+        }
+        List<List<NodeId>> groups = electorates();
+        return groups.isEmpty()
+                ? stallReason.conditions.hasMajority(running)
+                : groups.stream().anyMatch(stallReason.conditions::hasMajority);
     }
 
     @Override

@@ -31,7 +31,9 @@ final class LockStallReason implements Observer, StallReason {
     private static final long MIN_WAITING_NANOS = 1_000_000_000;
 
     /** The servers of the lock, which the cluster adds when they boot. */
-    private final Set<NodeId> servers;
+    private final Set<NodeId> booted;
+    /** By node index, the time at which a server left the cluster, in nanoseconds. */
+    private final Map<Integer, Long> leftAt = new TreeMap<>();
 
     private final NodeId resource;
 
@@ -72,7 +74,7 @@ final class LockStallReason implements Observer, StallReason {
 
     LockStallReason(Set<NodeId> servers, NodeId resource, LeaseTimes times, TermRecorder holders, boolean byMajority) {
         this.byMajority = byMajority;
-        this.servers = servers;
+        this.booted = servers;
         this.resource = resource;
         this.times = times;
         this.holders = holders;
@@ -116,7 +118,17 @@ final class LockStallReason implements Observer, StallReason {
     }
 
     @Override
+    public void note(NodeId node, String event, String field, long value, long at) {
+        if (event.equals("member-removed")) {
+            leftAt.putIfAbsent((int) value, at);
+        }
+    }
+
+    @Override
     public @Nullable String between(long from, long to) {
+        List<NodeId> servers = booted.stream()
+                .filter(server -> leftAt.getOrDefault(server.index(), Long.MAX_VALUE) > from)
+                .toList();
         List<String> reasons = new ArrayList<>();
         String noQuorum = conditions.withoutQuorum(servers, servers.size() / 2 + 1, from, to);
         long led = terms.stream()

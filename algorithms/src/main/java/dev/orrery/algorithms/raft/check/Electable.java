@@ -41,7 +41,7 @@ final class Electable {
                 NodeId candidate = up.get(i).node();
                 findVoters(server);
                 Configuration configuration = server.configuration();
-                if (configuration.isVoter(candidate) && configuration.isQuorum(voters)) {
+                if (configuration.isQuorum(voters) && configuration.members().contains(candidate)) {
                     return candidate + " could be elected by " + voters;
                 }
             }

@@ -21,12 +21,9 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** The servers and clients of one run. */
 final class RaftKvCluster implements Cluster {
@@ -35,23 +32,22 @@ final class RaftKvCluster implements Cluster {
     private final long clientRetry;
     private final RaftRules rules;
     private final AgreedOrder order = new AgreedOrder();
-    /** The latest incarnation of each server, which may have crashed. */
-    private final Map<NodeId, RaftServer> latest = new TreeMap<>();
+    private final RaftRoster roster;
 
-    private final Leadership leadership = new Leadership(latest);
+    private final Leadership leadership;
 
     RaftKvCluster(List<NodeId> servers, RaftOptions options, long clientRetry, RaftRules rules) {
         this.servers = List.copyOf(servers);
         this.options = options;
         this.clientRetry = clientRetry;
         this.rules = rules;
+        roster = new RaftRoster(servers);
+        leadership = new Leadership(roster.latest);
     }
 
     @Override
     public Process server(Host host) {
-        RaftServer server = new RaftServer(host, servers, options, rules, new KeyValueStore(), order);
-        latest.put(host.self(), server);
-        return server;
+        return roster.booted(host.self(), new RaftServer(host, servers, options, rules, new KeyValueStore(), order));
     }
 
     @Override
@@ -61,44 +57,16 @@ final class RaftKvCluster implements Cluster {
 
     @Override
     public Client client(Host host, Driver driver) {
-        SessionClient session = new SessionClient(host, driver, this::allServers, clientRetry, KeyValueStore::isRead);
+        SessionClient session = new SessionClient(host, driver, roster::allServers, clientRetry, KeyValueStore::isRead);
         if (options.reads().mode() == ReadMode.LOCAL) {
             session.skipNumberAfterRetry();
         }
         return new OptimisticClient(host, session);
     }
 
-    /** Returns the initial servers and those that have joined. */
-    private List<NodeId> allServers() {
-        if (latest.size() <= servers.size()) {
-            return servers;
-        }
-        Set<NodeId> known = new TreeSet<>(servers);
-        known.addAll(latest.keySet());
-        return List.copyOf(known);
-    }
-
-    /**
-     * Returns the voters of the latest committed configuration and of all later ones in any log, since one of those may be committed
-     * without any server knowing it yet.
-     */
     @Override
     public List<List<NodeId>> electorates() {
-        long committed = 0;
-        for (RaftServer server : latest.values()) {
-            committed = Math.max(committed, server.committedConfiguration().version());
-        }
-        Set<List<NodeId>> electorates = new LinkedHashSet<>();
-        for (RaftServer server : latest.values()) {
-            Configuration configuration = server.configuration();
-            if (configuration.version() >= committed) {
-                electorates.add(configuration.voters());
-                if (!configuration.outgoing().isEmpty()) {
-                    electorates.add(configuration.outgoing());
-                }
-            }
-        }
-        return List.copyOf(electorates);
+        return roster.electorates();
     }
 
     @Override
@@ -114,11 +82,11 @@ final class RaftKvCluster implements Cluster {
     /** Compares the members of the latest committed configuration. */
     @Override
     public List<Disagreement> disagreements(List<NodeId> healed) {
-        Configuration configuration = latest.values().stream()
+        Configuration configuration = roster.latest.values().stream()
                 .map(RaftServer::committedConfiguration)
                 .max(Comparator.comparingLong(Configuration::version))
                 .orElseThrow();
-        Map<NodeId, RaftServer> compared = new TreeMap<>(latest);
+        Map<NodeId, RaftServer> compared = new TreeMap<>(roster.latest);
         compared.keySet().retainAll(healed);
         compared.keySet().retainAll(configuration.members());
         return leadership.laggards(compared);

@@ -21,7 +21,7 @@ public final class ReplicaChecks {
         return new Check.OnNodes(
                 "After the heal, every replica applies in time all entries that were committed before the heal. A"
                         + " violation means that a replica lags forever, which does not affect clients until another"
-                        + " replica fails.",
+                        + " replica fails. Servers that have halted or restarted since the heal are not checked.",
                 ReplicasCatchUp::new);
     }
 

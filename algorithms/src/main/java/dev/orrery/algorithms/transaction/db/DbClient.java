@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.procedure.Procedure;
+import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.algorithms.transaction.RequestId;
 import dev.orrery.algorithms.transaction.db.DbMessage.Elsewhere;
 import dev.orrery.algorithms.transaction.db.DbMessage.Progress;
@@ -64,7 +65,9 @@ final class DbClient implements Client {
     private void send(Procedure procedure, long timeoutNanos) {
         request = request.next();
         ask.set(askEvery);
-        host.send(servers.get(target), new Run(request, procedure, timeoutNanos));
+        host.send(
+                servers.get(target),
+                new Run(request, procedure, timeoutNanos, host.clock().monotonic()));
     }
 
     private void ask() {
@@ -74,6 +77,7 @@ final class DbClient implements Client {
 
     @Override
     public void receive(NodeId from, Message message) {
+        RestartGuard.respond(host, from, message);
         Completion pending = completion;
         if (pending != null && message instanceof Elsewhere elsewhere && elsewhere.message() instanceof Run run) {
             // It was not executed, so another server may get it.

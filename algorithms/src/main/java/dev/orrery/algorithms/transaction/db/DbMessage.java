@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The messages of {@code lock-db}. */
 sealed interface DbMessage extends Message {
 
-    /** A client's transaction, sent to the server that will coordinate it. */
-    record Run(RequestId request, Procedure procedure, long timeoutNanos) implements DbMessage {}
+    /** A client's transaction, sent to the server that will coordinate it at a time of the client's monotonic clock. */
+    record Run(RequestId request, Procedure procedure, long timeoutNanos, long sentAt) implements DbMessage {}
 
     /** The answer to {@link Run}. If the transaction was aborted, it has no effect. */
     record Result(

@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.transaction.db;
 
+import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.algorithms.transaction.db.DbLog.Entry;
 import dev.orrery.algorithms.transaction.db.DbMessage.Elsewhere;
 import dev.orrery.algorithms.transaction.db.DbMessage.Run;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** A server of {@code lock-db}, which keeps its promises on its own disk. */
 final class DbServer implements Process, TransactionProcess {
     private final Host host;
+    private final RestartGuard guard;
     private final DbLog log;
     private final TransactionEngine engine;
     /** Null if the locks are on the servers with the data. */
@@ -27,6 +29,7 @@ final class DbServer implements Process, TransactionProcess {
     /** @param service null if the locks are on the servers with the data */
     DbServer(Host host, NodeId detectorNode, Database database, @Nullable LockServiceClient service) {
         this.host = host;
+        guard = new RestartGuard(host);
         this.service = service;
         log = new DbLog(host, database.options().maxRecords(), database.rules());
         engine = service == null
@@ -57,6 +60,15 @@ final class DbServer implements Process, TransactionProcess {
 
     @Override
     public void receive(NodeId from, Message message) {
+        guard.receive(from, message);
+        if (message instanceof Run run) {
+            guard.admit(from, run.sentAt(), () -> handle(from, run));
+        } else {
+            handle(from, message);
+        }
+    }
+
+    private void handle(NodeId from, Message message) {
         if (service != null && !running && message instanceof Run run) {
             // It may be long until the lock service answers.
             engine.decline(run);

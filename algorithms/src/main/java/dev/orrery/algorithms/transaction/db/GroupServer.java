@@ -7,6 +7,7 @@ import dev.orrery.algorithms.raft.group.GroupChanges;
 import dev.orrery.algorithms.raft.group.GroupMember;
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.algorithms.raft.group.RaftGroups;
+import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.transaction.RequestId;
 import dev.orrery.algorithms.transaction.db.DbMessage.Elsewhere;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupServer implements RaftGroups, TransactionProcess {
     private final Host host;
+    private final RestartGuard guard;
     private final Groups groups;
     private final GroupHost groupHost;
     private final BiConsumer<Integer, Boolean> leadership;
@@ -54,6 +56,7 @@ final class GroupServer implements RaftGroups, TransactionProcess {
             Database database,
             BiConsumer<Integer, Boolean> leadership) {
         this.host = host;
+        guard = new RestartGuard(host);
         this.groups = groups;
         this.leadership = leadership;
         groupHost = new GroupHost(host, groups, database.options().resendNanos());
@@ -116,6 +119,15 @@ final class GroupServer implements RaftGroups, TransactionProcess {
 
     @Override
     public void receive(NodeId from, Message message) {
+        guard.receive(from, message);
+        if (message instanceof Run run) {
+            guard.admit(from, run.sentAt(), () -> handle(from, run));
+        } else {
+            handle(from, message);
+        }
+    }
+
+    private void handle(NodeId from, Message message) {
         if (message instanceof Elsewhere elsewhere) {
             groupHost.sendElsewhere(from, elsewhere.message());
         } else if (message instanceof DbMessage transaction) {

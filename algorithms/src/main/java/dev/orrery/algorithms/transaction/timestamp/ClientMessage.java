@@ -12,8 +12,10 @@ sealed interface ClientMessage extends Message {
      * The request to execute a transaction.
      *
      * @param seen the latest timestamp that the client has seen
+     * @param sentAt the client's monotonic clock, in nanoseconds
      */
-    record Run(RequestId request, Procedure procedure, long timeoutNanos, long seen) implements ClientMessage {}
+    record Run(RequestId request, Procedure procedure, long timeoutNanos, long seen, long sentAt)
+            implements ClientMessage {}
 
     /**
      * The result of a transaction. If it was aborted, it has no effect.

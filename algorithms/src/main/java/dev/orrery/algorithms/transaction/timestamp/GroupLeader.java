@@ -107,7 +107,9 @@ final class GroupLeader implements GroupMember.Service {
 
     /** Returns the time up to which versions are collected now. It seldom changes, since collecting takes time. */
     private long collectTo() {
-        long latest = latestRead - options.keepNanos();
+        // The clients of the coordinator with the slowest clock would otherwise never find their versions.
+        long skew = source instanceof TimeSource.Oracle ? 0 : 2 * options.clockBoundNanos();
+        long latest = latestRead - skew - options.keepNanos();
         return latest - store.collectedTo() > options.keepNanos() / 8 ? latest : store.collectedTo();
     }
 
@@ -388,7 +390,7 @@ final class GroupLeader implements GroupMember.Service {
         since.keySet().retainAll(deciders.keySet());
         deciders.forEach((transaction, decider) -> {
             long known = since.computeIfAbsent(transaction, first -> now);
-            if (now - known >= options.resendNanos()) {
+            if (now - known >= options.resendNanos() + source.maxCommitWait()) {
                 calls.call(new AskOutcome(decider, transaction), untilNextRound(), answer -> {
                     if (!isOver && answer instanceof GroupAnswer.Ended ended) {
                         proposals.end(transaction, ended.timestamp(), outcome -> wake());

@@ -39,6 +39,11 @@ interface TimeSource {
         return 0;
     }
 
+    /** Returns the longest time for which a healthy coordinator is silent during its commit wait, in nanoseconds. */
+    default long maxCommitWait() {
+        return 0;
+    }
+
     /** Returns whether a timestamp can come from a clock within the bound. Others must not push transactions far into the future. */
     default boolean isPlausible(long timestamp) {
         return true;
@@ -128,6 +133,12 @@ interface TimeSource {
         @Override
         public long commitWait(long timestamp) {
             return untilPast(timestamp);
+        }
+
+        /** The wait is twice the bound, and as much again if the fastest clock has pushed a transaction of the slowest clock. */
+        @Override
+        public long maxCommitWait() {
+            return 4 * boundNanos;
         }
 
         @Override

@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.transaction.timestamp;
 
 import dev.orrery.algorithms.procedure.Procedure;
+import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.algorithms.transaction.RequestId;
 import dev.orrery.algorithms.transaction.timestamp.ClientMessage.Progress;
 import dev.orrery.algorithms.transaction.timestamp.ClientMessage.Question;
@@ -52,6 +53,11 @@ final class TimestampClient implements Client {
     }
 
     @Override
+    public void receive(NodeId from, Message message) {
+        RestartGuard.respond(host, from, message);
+    }
+
+    @Override
     public void invoke(Invocation invocation, long timeoutNanos, Completion completion) {
         Procedure procedure = Procedure.of(invocation);
         if (procedure == null) {
@@ -66,7 +72,12 @@ final class TimestampClient implements Client {
 
     private void send(Procedure procedure, long timeoutNanos, Completion completion, Consumer<String> unanswered) {
         request = request.next();
-        Run run = new Run(request, procedure, Math.max(1, timeoutNanos / COORDINATORS_SHARE), seen);
+        Run run = new Run(
+                request,
+                procedure,
+                Math.max(1, timeoutNanos / COORDINATORS_SHARE),
+                seen,
+                host.clock().monotonic());
         Call call = new Call(completion, unanswered);
         current = call;
         ask.set(askEvery);

@@ -9,6 +9,7 @@ import dev.orrery.algorithms.raft.group.GroupMessage;
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.algorithms.raft.group.RaftGroups;
 import dev.orrery.algorithms.raft.group.SharedHost;
+import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.transaction.Outcomes;
 import dev.orrery.algorithms.transaction.ResourceManager;
@@ -37,6 +38,7 @@ final class TimestampServer implements Outcomes.Source, Outcomes, ResourceManage
     private final Map<Integer, RaftServer> rafts = new TreeMap<>();
     private final GroupChanges changes;
     private final Coordinator coordinator;
+    private final RestartGuard guard;
     private final List<Outcome> outcomes = new ArrayList<>();
     private final List<Outcome> knownOutcomes = Collections.unmodifiableList(outcomes);
     private final List<ResourceManager> resourceManagers = new ArrayList<>();
@@ -87,6 +89,7 @@ final class TimestampServer implements Outcomes.Source, Outcomes, ResourceManage
                                     leads -> leadership.accept(group, leads))));
         }
         members.forEach((group, member) -> rafts.put(group, member.raft()));
+        guard = new RestartGuard(host);
         changes = new GroupChanges(rafts);
         coordinator =
                 new Coordinator(new Coordinator.Setup(host, calls, owners, source, rules, options.commitsInParallel()));
@@ -107,6 +110,7 @@ final class TimestampServer implements Outcomes.Source, Outcomes, ResourceManage
 
     @Override
     public void receive(NodeId from, Message message) {
+        guard.receive(from, message);
         if (message instanceof GroupMessage ofGroup) {
             RaftServer raft = rafts.get(ofGroup.group());
             if (raft != null) {
@@ -120,7 +124,7 @@ final class TimestampServer implements Outcomes.Source, Outcomes, ResourceManage
     @Override
     public void receive(NodeId from, Message request, Reply reply) {
         if (request instanceof Run run) {
-            coordinator.run(run, reply);
+            guard.admit(from, run.sentAt(), () -> coordinator.run(run, reply));
         } else if (request instanceof Question question) {
             coordinator.tellProgress(question, reply);
         } else if (request instanceof GroupRequest toGroup) {

@@ -91,7 +91,8 @@ public final class TracedRun {
         FinishedRun second = broken != null && broken.getCause() == null
                 ? lastOnly(LAST_OF_RUNAWAY)
                 : result.extent().events() > MAX_TRACED_BY_DEFAULT ? lastOnly(LAST) : always();
-        if (!second.result().outcome().interrupted()) {
+        // A check that throws ends the run, and may do so at another moment the second time.
+        if (!second.result().outcome().interrupted() && first.brokenChecks().isEmpty()) {
             requireSame(first, second);
         }
         if (!Project.of(subject.scenario().system().provider().getClass().getName())
@@ -135,7 +136,8 @@ public final class TracedRun {
         Path trace = folder.unfinished().resolve(RunFolder.TRACE);
         try {
             Replay replay = Replay.of(TraceFile.read(trace), subject, options.progress());
-            boolean whole = !first.result().outcome().interrupted();
+            boolean whole = !first.result().outcome().interrupted()
+                    && first.brokenChecks().isEmpty();
             if (whole && replay instanceof Replay.Different different) {
                 throw new NotDeterministicException(different);
             }

@@ -188,7 +188,11 @@ final class DrawnFaults {
         return Stream.of(
                         throughout("duplicate", "percent: " + random.between(30, 90) + "%"),
                         // A duplicate has a separate delay, but is not affected by the fault reorder.
-                        throughout("delay", "by: {distribution: exponential, mean: " + Durations.format(latency) + "}"),
+                        // With a long tail, it can arrive after its original has taken effect.
+                        throughout(
+                                "delay",
+                                "by: {p50: " + Durations.format(latency / 4) + ", p99: "
+                                        + Durations.format(50 * latency) + "}"),
                         planned(
                                 restart,
                                 repeated(random, logarithmic(random, 5 * latency, 40 * latency), MAX_TIMES),

@@ -41,10 +41,11 @@ final class InterruptedChanges {
     List<PlannedFault> replacements() {
         long changes = 2 * random.between(1, MAX_REPLACEMENTS);
         for (int number = 1; number <= changes; number++) {
-            // A removed server keeps running, because an interrupted removal may still need it.
+            // An interrupted removal may still need its server, so the shutdown waits for it.
             Fault change = number % 2 == 1
                     ? new MembershipFault.AddNode(null, null).on(Target.all())
-                    : new MembershipFault.RemoveNode(Scenario.MAX_DURATION).on(drawn.leaderOr(Target.one(), random));
+                    : new MembershipFault.RemoveNode(end / (changes + 1) / 2, /* waits= */ true)
+                            .on(drawn.leaderOr(Target.one(), random));
             add(change, number, changes);
         }
         return faults;

@@ -62,18 +62,43 @@ final class ServerLoss {
 
     /** Returns the plan with the loss of a server; the same plan if the system does not survive the loss of any. */
     static FaultPlan addTo(FaultPlan plan, Scenario base, DrawnFaults drawn, RandomStream random) {
-        SystemSpec system = base.system();
-        List<String> expendable = IntStream.range(0, system.nodes().size())
-                .filter(server ->
-                        system.provider().survivesLossOf(server, system.nodes().size(), system.options()))
-                .mapToObj(server -> system.nodes().get(server).name())
-                .toList();
+        List<String> expendable = expendable(base.system(), 0);
         if (expendable.isEmpty()) {
             return plan;
         }
         Heal heal = plan.heal();
         long end = heal == null ? base.duration() : heal.at();
         return new ServerLoss(base, random.pick(expendable), end, random).addTo(plan, drawn.report(random, 1));
+    }
+
+    /** Returns the servers whose loss the system survives after some other servers were removed. */
+    private static List<String> expendable(SystemSpec system, int removed) {
+        int left = system.nodes().size() - removed;
+        return IntStream.range(0, left)
+                .filter(server -> system.provider().survivesLossOf(server, left, system.options()))
+                .mapToObj(server -> system.nodes().get(server).name())
+                .toList();
+    }
+
+    /** Returns rolling replacements during which a server is lost. An addition may fail, so only the removals that the system can spare stay. */
+    static List<PlannedFault> during(List<PlannedFault> replacements, SystemSpec system, RandomStream random) {
+        List<String> expendable = expendable(system, 0);
+        if (expendable.isEmpty()) {
+            return replacements;
+        }
+        String victim = random.pick(expendable);
+        List<PlannedFault> faults = new ArrayList<>();
+        int removals = 0;
+        for (PlannedFault planned : replacements) {
+            if (!(planned.fault().action() instanceof MembershipFault.RemoveNode)
+                    || expendable(system, ++removals).contains(victim)) {
+                faults.add(planned);
+            }
+        }
+        long at = ((Timing.At) random.pick(faults).timing()).time() + DrawnFaults.moment(random);
+        faults.add(
+                new PlannedFault(new MembershipFault.RemoveNode(0).on(Target.nodes(victim)), new Timing.At(at), null));
+        return faults;
     }
 
     private FaultPlan addTo(FaultPlan plan, @Nullable Trigger report) {

@@ -335,11 +335,15 @@ public final class Variation {
         Heal heal = own.heal();
         FaultPlan plan = new FaultPlan(
                 faults, nemesis, heal == null ? null : new Heal(heal.at(), Heal.ALL, heal.convergeWithin()));
-        if (isRolling) {
-            return new FaultPlan(
-                    new InterruptedChanges(drawnFaults, end, random("replacements")).replacements(), null, plan.heal());
-        }
         RandomStream loss = random("loss of a server");
+        if (isRolling) {
+            List<PlannedFault> replacements =
+                    new InterruptedChanges(drawnFaults, end, random("replacements")).replacements();
+            return new FaultPlan(
+                    loss.below(2) == 0 ? ServerLoss.during(replacements, base.system(), loss) : replacements,
+                    null,
+                    plan.heal());
+        }
         return loss.below(5) == 0 ? ServerLoss.addTo(plan, base, drawnFaults, loss) : plan;
     }
 }

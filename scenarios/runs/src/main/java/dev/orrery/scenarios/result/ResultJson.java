@@ -193,7 +193,8 @@ public final class ResultJson {
                         list(ReleasedNames.CHECKS.codec()),
                         missing.switchedOff()),
                 keys.key("notGuaranteed", RunDetails::notGuaranteed, map(TEXT), missing.notGuaranteed()),
-                keys.optional("lowerBounds", RunDetails::lowerBounds, TEXTS));
+                keys.optional("lowerBounds", RunDetails::lowerBounds, TEXTS),
+                keys.key("unrecovered", RunDetails::unrecovered, TEXTS, missing.unrecovered()));
     }
 
     private static ImpactTable impact(Keys<ImpactTable> keys) {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param switchedOff the checks that were not exercised because their feature is switched off, unless the scenario names them
  * @param notGuaranteed the checks that only counted violations because the system's options allow them, each with the reason
  * @param lowerBounds the thresholds whose values are lower bounds; null before 0.6.0, which recorded this only for latencies
+ * @param unrecovered the clients and keys that never succeeded again although others did, such as {@code key 8}
  */
 @API(status = API.Status.INTERNAL)
 public record RunDetails(
@@ -23,9 +24,11 @@ public record RunDetails(
         List<Overlap> overlaps,
         List<String> switchedOff,
         Map<String, String> notGuaranteed,
-        @Nullable List<String> lowerBounds) {
+        @Nullable List<String> lowerBounds,
+        List<String> unrecovered) {
     /** The details of a result that recorded none. */
-    public static final RunDetails NONE = new RunDetails(ImpactTable.NONE, List.of(), List.of(), Map.of(), null);
+    public static final RunDetails NONE =
+            new RunDetails(ImpactTable.NONE, List.of(), List.of(), Map.of(), null, List.of());
 
     /** Returns the value of a threshold that was met or missed. */
     public Measured measured(RunResult.Threshold threshold) {

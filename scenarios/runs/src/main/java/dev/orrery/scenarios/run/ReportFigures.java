@@ -33,6 +33,7 @@ final class ReportFigures {
     List<LatencyFigures> latency = List.of();
     List<LatencyBreakdown> breakdown = List.of();
     List<Outage> outages = List.of();
+    List<String> unrecovered = List.of();
     ImpactTable impact = ImpactTable.NONE;
     List<ZoneFigures> zones = List.of();
     AttemptFigures attempts = AttemptFigures.NONE;
@@ -71,6 +72,7 @@ final class ReportFigures {
         latency = LatencyFigures.of(successful);
         breakdown = new LatencySplit(successful.due(), requests.ledger().sent(), setup.latencyParts()).of(latency);
         outages = new NoticeableOutages(requests, setup).all();
+        unrecovered = setup.waiting().unrecovered(requests.waiting(), 0);
         impact = new FaultImpact(setup, requests).table();
         zones = ClientsByZone.of(setup, requests);
         attempts = AttemptFigures.of(history, setup.retries(), end);

@@ -105,6 +105,7 @@ final class RunSetup {
         observe();
         faults = new FaultInjector(FaultPlan.NONE, simulation, this::addServer);
         faults.electorates(cluster::electorates);
+        faults.dependsOn(cluster::dependsOn);
     }
 
     /**

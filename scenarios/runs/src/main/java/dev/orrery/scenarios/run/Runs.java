@@ -191,7 +191,8 @@ public final class Runs {
                 overlaps.stream().map(RoleOverlap.Overlap::detail).toList(),
                 options.reports() ? switchedOff(checks, expected) : List.of(),
                 verdicts.notGuaranteed,
-                lowerBounds);
+                lowerBounds,
+                figures.unrecovered);
         return new RunResult(
                 new Source(
                         VERSION,

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
@@ -37,6 +38,7 @@ final class SettingWarnings {
     static List<FaultWarning> of(Scenario scenario, RunSetup setup, RequestMetrics requests, Verdict verdict) {
         RequestLedger ledger = requests.ledger();
         List<FaultWarning> warnings = new ArrayList<>();
+        BlockingSettings.of(setup, ledger).ifPresent(warnings::add);
         heldBackLoad(scenario, ledger, setup.clients().size()).ifPresent(warnings::add);
         setup.faults().prolonged().stream()
                 .limit(1)
@@ -52,6 +54,7 @@ final class SettingWarnings {
         isolatedSeparately(scenario).ifPresent(warnings::add);
         scenario.thresholds().forEach(limit -> ignoredPart(limit).ifPresent(warnings::add));
         if (verdict == Verdict.PASS) {
+            excusedByTheHeal(setup, requests).ifPresent(warnings::add);
             pooledSteps(scenario, ledger).ifPresent(warnings::add);
             slowWithoutCpu(scenario).ifPresent(warnings::add);
             understatedOutage(scenario, requests).ifPresent(warnings::add);
@@ -99,6 +102,20 @@ final class SettingWarnings {
                                 POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
                         : FaultWarning.ofSetting(
                                 "workload.clients", Counted.of(clients, "client") + what + advice(scenario)));
+    }
+
+    private static Optional<FaultWarning> excusedByTheHeal(RunSetup setup, RequestMetrics requests) {
+        Heal heal = setup.scenario.faults().heal();
+        return heal == null
+                        || setup.faults().unhealed().isEmpty()
+                        || setup.waiting()
+                                .unrecovered(requests.waiting(), heal.at())
+                                .isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        FaultWarning.ofSetting(
+                                "heal",
+                                "some clients or keys never succeeded again, perhaps because a server stayed faulty: to judge them, set 'heal.core: all'"));
     }
 
     private static String advice(Scenario scenario) {

@@ -80,6 +80,14 @@ final class Verdicts {
 
     /** Returns the verdict on an invariant. */
     private CheckVerdict of(Check.OnNodes check, Invariant invariant) {
+        for (BrokenInvariant broken : simulation.brokenInvariants()) {
+            if (broken.invariant().equals(invariant.name())) {
+                brokenChecks.add(check.name());
+                if (broken.thrown() instanceof StackOverflowError) {
+                    return unknown(check.name(), "the check threw " + broken.thrown());
+                }
+            }
+        }
         for (Violation violation : simulation.violations()) {
             if (violation.invariant().equals(invariant.name())) {
                 return new CheckVerdict(

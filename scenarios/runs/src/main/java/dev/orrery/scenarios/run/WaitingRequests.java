@@ -2,6 +2,7 @@ package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.sim.check.ScopedOutage;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.ProcessFault;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -124,6 +126,46 @@ final class WaitingRequests {
             }
         }
         return waiting;
+    }
+
+    /** Returns the clients and keys that never succeeded again although others did, judged from a time in nanoseconds on. */
+    List<String> unrecovered(List<Request> waiting, long from) {
+        long timeout = setup.scenario.workload().timeout();
+        List<ScopedOutage> found =
+                ScopedOutage.find(withoutLostRaces(waiting), setup.simulation().history(), from, timeout, endedAt);
+        // A rare key or an added client may simply have had no request since the others recovered.
+        long recoveredAt = found.stream()
+                .filter(each -> each.outage().answered())
+                .mapToLong(ScopedOutage::lastMissAt)
+                .max()
+                .orElse(0);
+        return found.stream()
+                .filter(each -> each.lastsUntil(endedAt) && each.lastMissAt() - recoveredAt > timeout)
+                .map(ScopedOutage::scope)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Omits the attempts to acquire a lock that one client held for most of their wait, as the attempts of a standby. */
+    List<Request> withoutLostRaces(List<Request> waiting) {
+        NavigableMap<Long, Long> terms = new TreeMap<>();
+        setup.cluster().lockTerms().forEach(term -> terms.put(term.from(), term.claimedUntil()));
+        return !isLock
+                ? waiting
+                : waiting.stream()
+                        .filter(request -> {
+                            Map.Entry<Long, Long> term = terms.floorEntry(request.sentAt() + request.latency() / 2);
+                            LockStep step = lockStep(request.name());
+                            return term == null
+                                    || request.succeeded()
+                                    || (step != LockStep.ACQUIRE && step != LockStep.TRY)
+                                    || 2
+                                                    * (Math.min(term.getValue(), request.endedAt())
+                                                            - Math.max(term.getKey(), request.sentAt()))
+                                            < request.latency();
+                        })
+                        .toList();
     }
 
     /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.OperationCounts;
@@ -11,6 +12,7 @@ import dev.orrery.sim.check.Convergence;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -57,6 +59,8 @@ record WorkloadRun(RunSetup setup) implements RunKind {
         }
         Heal heal = setup.scenario.faults().heal();
         if (heal != null) {
+            WaitingRequests selection = setup.waiting();
+            List<Request> waiting = selection.of(ledger);
             checks.add(verdicts.after(
                     heal,
                     StandingCheck.AVAILABILITY,
@@ -65,7 +69,8 @@ record WorkloadRun(RunSetup setup) implements RunKind {
                             heal.convergeWithin(),
                             now,
                             setup.stallReason(),
-                            setup.waiting().of(ledger))));
+                            waiting,
+                            servesAll() ? selection.withoutLostRaces(waiting) : List.of())));
             if (setup.scenario.system().provider().converges()) {
                 checks.add(verdicts.after(
                         heal,
@@ -90,5 +95,24 @@ record WorkloadRun(RunSetup setup) implements RunKind {
     @Override
     public List<FaultWarning> warnings() {
         return FaultReport.warnings(setup, setup.simulation().now() >= setup.scenario.duration());
+    }
+
+    /** Returns whether no client or key can depend on a server that the heal left out. A faulty server that still runs can keep its clients. */
+    private boolean servesAll() {
+        List<NodeId> unhealed = setup.faults().unhealed();
+        if (unhealed.isEmpty()) {
+            return true;
+        }
+        SystemSpec system = setup.scenario.system();
+        boolean isRedundant = setup.cluster().electorates().isEmpty()
+                ? unhealed.size() == 1
+                        && system.provider()
+                                .survivesLossOf(
+                                        Math.max(0, system.servers().indexOf(unhealed.get(0))),
+                                        system.nodes().size(),
+                                        system.options())
+                : setup.faults().hasSoundMajority();
+        return isRedundant
+                && unhealed.stream().allMatch(server -> setup.simulation().process(server) == null);
     }
 }

@@ -13,7 +13,6 @@ import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
-import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
@@ -169,7 +168,7 @@ final class VariationTest {
         for (Scenario variation : variations("raft-lock, nodes: 4", "workload: {name: critical-section}" + HEAL, 60)) {
             Set<String> killed = faults(variation)
                     .map(PlannedFault::fault)
-                    .filter(Fault::isPermanent)
+                    .filter(fault -> fault.isPermanent() && fault.kind().equals("kill"))
                     .flatMap(fault -> fault.target().nodes().stream())
                     .collect(Collectors.toSet());
             lost.add(killed);

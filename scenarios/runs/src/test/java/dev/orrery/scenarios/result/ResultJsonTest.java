@@ -77,7 +77,7 @@ final class ResultJsonTest {
                     List.of("1 client cannot send 9/s"),
                     List.of(new CapacityFigures.ServerLoad("n1", 2, 99, 7, 4, 1)),
                     List.of(new CapacityFigures.HotKey("x", 90)),
-                    List.of(new BackendLoad("n1", 10, 1, 2, 3, 4, 5, 6, 7))),
+                    List.of(new BackendLoad("n1", 10, 1, 2, 3, 4, 5, 6, 7, 8L))),
             List.of(new Exhibit.Bars(
                     "keys",
                     "Keys on each server",
@@ -138,6 +138,7 @@ final class ResultJsonTest {
                   "overlaps": [],
                   "switchedOff": [],
                   "notGuaranteed": {},
+                  "unrecovered": [],
                   "zones": [
                     {"zone":"a","clients":1,"operations":{"ok":1,"fail":0,"info":0,"open":0},"latency":{"f":"all","count":1,"p50":2,"p90":3,"p99":4,"p999":5,"max":6,"mean":7},"outages":[]}
                   ],
@@ -181,7 +182,7 @@ final class ResultJsonTest {
                     ],"hotKeys":[
                       {"key":"x","percent":90}
                     ],"backends":[
-                      {"name":"n1","requests":10,"failures":1,"unfinished":2,"hits":3,"misses":4,"meanNanos":5,"p50Nanos":6,"p99Nanos":7}
+                      {"name":"n1","requests":10,"failures":1,"unfinished":2,"hits":3,"misses":4,"meanNanos":5,"p50Nanos":6,"p99Nanos":7,"atLeastFrom":8}
                     ]},
                   "exhibits": [
                     {"kind":"bars","name":"keys","title":"Keys on each server","unit":"keys","things":["n1","n2"],"groups":[

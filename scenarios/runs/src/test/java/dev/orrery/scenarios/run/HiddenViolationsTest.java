@@ -72,8 +72,8 @@ class HiddenViolationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3s, 6s, PASS", "3s, 16s, FAIL", "200ms, 1s, INCONCLUSIVE"})
-    void deadlockFreeCountsWaitsAndNeedsACompletedSection(String ttl, String down, Verdict expected) {
+    @CsvSource({"3s, 6s, PASS", "3s, 16s, PASS", "200ms, 1s, INCONCLUSIVE"})
+    void deadlockFreeExcusesALostQuorumAndNeedsACompletedSection(String ttl, String down, Verdict expected) {
         assertEquals(expected, check("deadlock-free", """
                 duration: 25s
                 system: {name: redlock, servers: 5, options: {ttl: %s}}

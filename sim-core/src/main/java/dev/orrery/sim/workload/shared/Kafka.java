@@ -45,7 +45,7 @@ public final class Kafka extends BundledWorkload {
         return List.of(new Check.OnHistory(
                 "in-order",
                 "Each client polls a log's messages in order, without duplicates or gaps. After the load"
-                        + " and the faults end, every acknowledged message has been polled. A violation means that"
+                        + " and the faults end, every acknowledged message has been polled by some client. A violation means that"
                         + " a message was lost, duplicated or delivered too early.",
                 EventualCheck::ofLogs));
     }

@@ -48,7 +48,7 @@ abstract class SharedObject extends BundledWorkload {
     static Check eventual(Supplier<HistoryCheck> make) {
         return new Check.OnHistory(
                 "eventual",
-                "After the load and the faults end, every client reads all acknowledged updates: every"
+                "After the load and the faults end, every successful read has all acknowledged updates: every"
                         + " element of a set, or the sum of a counter. Updates with an unknown outcome may be"
                         + " included, but nothing else. A violation means that acknowledged updates were lost,"
                         + " were counted twice, or did not reach all servers within the quiet time.",

@@ -63,17 +63,25 @@ final class MembershipFaultKeys {
                         "leave-after",
                         Scalars.TIME,
                         RemoveNode::leaveAfter,
-                        "The time from the request until the machine is shut down, whether or not the removal"
-                                + " succeeded.")
+                        "The time from the request until the machine is shut down.")
                 .defaultValue("2s")
                 .examples("100ms", "1s");
+        Key<Fault, Boolean> waits = parameter(
+                        "wait",
+                        Scalars.FLAG,
+                        RemoveNode::waits,
+                        "Whether the machine also stays until the system has completed the removal, at a time when the server is running.")
+                .defaultValue("false")
+                .examples("true", "false")
+                .exampleFrame("faults: [{remove-node: {leave-after: 0s, …}, at: 1s}]");
         return new FaultForm(
                         "remove-node",
                         "Asks the system to remove servers from the cluster, and later shuts their machines down"
                                 + " permanently.")
                 .atOnce()
                 .key(leave)
-                .ofNodes(values -> new RemoveNode(values.get(leave)));
+                .key(waits)
+                .ofNodes(values -> new RemoveNode(values.get(leave), values.get(waits)));
     }
 
     private static Key<PlannedFault, Fault> replace() {

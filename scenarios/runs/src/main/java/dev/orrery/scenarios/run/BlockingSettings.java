@@ -1,0 +1,89 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The search for the settings that prevent every request from succeeding in a run without faults. It reruns the seed with one change at a time. */
+final class BlockingSettings {
+    private static final long MAX_EVENTS = 200_000;
+
+    private BlockingSettings() {}
+
+    static Optional<FaultWarning> of(RunSetup setup, RequestLedger ledger) {
+        Scenario scenario = setup.scenario;
+        if (!setup.options.reports()
+                || ledger.all().stream().anyMatch(Request::succeeded)
+                || ledger.counts().decided() == 0
+                || scenario.system().isExternal()
+                || !setup.faults().executed().isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> changes = new ArrayList<>();
+        addDefaults(
+                "system",
+                scenario.system().provider().options(),
+                scenario.system().options(),
+                changes);
+        addDefaults(
+                "workload",
+                scenario.workload().provider().options(),
+                scenario.workload().options(),
+                changes);
+        scenario.system().options().texts().forEach((name, value) -> {
+            if (name.endsWith("timeout")) {
+                // A zero before each unit makes the timeout ten times as long.
+                changes.add("system.options." + name + "=" + value.replaceAll("([a-z]+)", "0$1"));
+            }
+        });
+        changes.addAll(List.of(
+                "workload.timeout=" + Durations.format(scenario.duration()),
+                "workload.driver=null",
+                "network=null",
+                "disk=null",
+                "cpu=null"));
+        changes.removeIf(change -> !helps(change, setup));
+        return changes.stream()
+                .findFirst()
+                .map(first -> FaultWarning.ofSetting(
+                        first.substring(0, first.indexOf('=')),
+                        "no request succeeded, but some do with --set " + String.join(" or --set ", changes)));
+    }
+
+    private static void addDefaults(String key, List<Option<?>> declared, Options values, List<String> changes) {
+        declared.stream()
+                .filter(values::isChosen)
+                .forEach(option -> changes.add(key + ".options." + option.name() + "=" + option.initial()));
+    }
+
+    private static boolean helps(String change, RunSetup setup) {
+        Scenario changed = ScenarioReader.read(
+                        "changed",
+                        ScenarioWriter.write(setup.scenario),
+                        new Overrides(List.of(change)),
+                        Catalog.of(setup.scenario))
+                .scenario();
+        RunOptions options = RunOptions.LEAN
+                .maxEvents(MAX_EVENTS)
+                .progress(Progress.NONE.cancelledWhen(setup.options.progress()::isCancelled));
+        return changed != null
+                && Runs.run(Subject.of(changed, ""), setup.seed, options)
+                                .result()
+                                .requests()
+                                .counts()
+                                .ok()
+                        > 0;
+    }
+}
