@@ -94,7 +94,7 @@ final class InterruptedPromotionTest {
                 List.of(() -> new Holds(property, new TreeMap<>())),
                 List.of());
         return new Search(model, Bounds.DEFAULT.crashes(0).timers(1).depth(DEPTH), Search.Order.BREADTH_FIRST)
-                .run(Search.PATIENT);
+                .run(dev.orrery.sim.Progress.NONE);
     }
 
     @Test

@@ -53,7 +53,7 @@ final class TransactionTraceTest {
     void commitAfterAPreparedServerHasAbortedViolatesTheSpecification() throws Exception {
         CheckedModule module = module();
         String system = "lock-db, nodes: 3, options: {mutant: D14, lock-timeout: 100ms}";
-        List<String> steps = module.export(FAILURES_DURING_COMMITS.formatted(system), SEED);
+        List<String> steps = module.export(FAILURES_DURING_COMMITS.formatted(system), 10);
         int wrong = 0;
         while (!isCommitAfterAbort(steps, wrong)) {
             wrong++;

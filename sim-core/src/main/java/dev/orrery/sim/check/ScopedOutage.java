@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
  */
 public record ScopedOutage(String scope, Outage outage, List<Request> missed, double chance) {
     private static final double MAX_SUSPICIOUS_CHANCE = 1e-3;
+    private static final Pattern CONFLICT =
+            Pattern.compile("conflict|deadlock|serializ|(another|older) transaction", Pattern.CASE_INSENSITIVE);
 
     /**
      * Returns the unlikely outages that are longer than a bound, the least likely first. Times are in nanoseconds.
@@ -42,7 +45,7 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
         }
         Search search = new Search(requests, history, isMissed, from, bound, endedAt);
         List<Function<Request, Stream<String>>> dimensions = List.of(
-                request -> Stream.of("client " + request.client()),
+                request -> lostConflict(request, history) ? Stream.empty() : Stream.of("client " + request.client()),
                 request -> keys(request, history).map(key -> "key " + key));
         for (Function<Request, Stream<String>> scopes : dimensions) {
             List<ScopedOutage> whole = search.among(scopes);
@@ -78,6 +81,13 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
             }
         }
         return failed.size();
+    }
+
+    /** Concurrency control need not be fair, so a client may lose every conflict. Some client must still win each key. */
+    private static boolean lostConflict(Request request, History history) {
+        return request.outcome() == Request.Outcome.FAILED
+                && CONFLICT.matcher(String.valueOf(history.get(request.index()).error()))
+                        .find();
     }
 
     private static Stream<?> keys(Request request, History history) {

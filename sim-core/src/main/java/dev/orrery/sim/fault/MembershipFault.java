@@ -99,6 +99,10 @@ public sealed interface MembershipFault extends FaultAction {
         public Behaviour behaviour() {
             List<Operator.Command> commands = new ArrayList<>();
             return Behaviour.once("remove-node", nodes -> nodes.are() + " taken out", (fault, node) -> {
+                        if (waits) {
+                            // A repeated request to add the server would undo its removal.
+                            fault.context.operator.withdraw("add-node", node);
+                        }
                         commands.add(fault.command("remove-node", node));
                         fault.later(leaveAfter, () -> leave(fault, node));
                     })

@@ -35,6 +35,11 @@ final class Operator {
         return commands.stream().map(Command::failure).filter(Objects::nonNull).toList();
     }
 
+    /** Stops repeating a command. */
+    void withdraw(String command, NodeId subject) {
+        given(command, subject).forEach(each -> each.isWithdrawn = true);
+    }
+
     boolean wasGiven(String command, NodeId subject) {
         return given(command, subject).findAny().isPresent();
     }
@@ -78,6 +83,7 @@ final class Operator {
 
         private boolean isFinallyRefused;
         private boolean wasStarted;
+        private boolean isWithdrawn;
 
         Command(String name, NodeId subject, int fault) {
             this.name = name;
@@ -87,7 +93,7 @@ final class Operator {
 
         void give() {
             wasStarted = attempts > 0 && isStarted();
-            if (context.isHealed()) {
+            if (context.isHealed() || isWithdrawn) {
                 return;
             }
             // A server may refuse a command some time after it was given, and forgets the refusal when the command is

@@ -91,7 +91,7 @@ public interface Cluster {
     /** Returns whether the system still depends on a server whose removal it has accepted, for example because its keys are still moving. */
     @API(status = API.Status.INTERNAL)
     default boolean dependsOn(NodeId server) {
-        return false;
+        return electorates().stream().anyMatch(group -> group.contains(server));
     }
 
     /** Returns an observer for the reports of processes during the run. The default ignores them. */

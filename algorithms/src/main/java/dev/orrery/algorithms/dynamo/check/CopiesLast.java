@@ -113,10 +113,10 @@ final class CopiesLast implements Invariant {
             latestAtChange.putAll(latest);
         }
         // NoLostWrites reports the writes that a wipe destroys.
-        return earlier == null || earlier == server || wiped ? null : checkRestarted(node, earlier, server);
+        return earlier == null || earlier == server || wiped ? null : checkRestarted(node, earlier);
     }
 
-    private @Nullable String checkRestarted(NodeId node, DynamoServer earlier, DynamoServer server) {
+    private @Nullable String checkRestarted(NodeId node, DynamoServer earlier) {
         for (Write write : tracked()) {
             // The others may have dropped the tombstone of a deletion whose client did not live to see the answer.
             if (holds(earlier, write) && !known(earlier, write.key).versions().isEmpty()) {

@@ -152,4 +152,10 @@ final class RingFsCluster implements Cluster {
             return stopped.isEmpty() || !hasQuorum ? metadata.between(from, to) : stopped;
         };
     }
+
+    /** A block server has handed its blocks over by the time that its removal is accepted. */
+    @Override
+    public boolean dependsOn(NodeId server) {
+        return group.contains(server);
+    }
 }
