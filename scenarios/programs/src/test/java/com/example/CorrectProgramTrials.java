@@ -80,7 +80,7 @@ public class CorrectProgramTrials {
 
     @Test
     void anAtomicReplaceNeedsADirectorySync() {
-        assertVerdicts(CorrectProgramTrials::atomicReplace, 6, "linearizable failed");
+        assertVerdicts(CorrectProgramTrials::atomicReplace, 8, "linearizable failed");
     }
 
     private static Trial writeAheadLog(long seed, boolean isCorrect) {
