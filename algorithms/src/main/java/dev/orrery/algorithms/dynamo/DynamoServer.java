@@ -109,8 +109,9 @@ public final class DynamoServer implements Process {
     private void run() {
         running = true;
         administrator.installed(replica.self(), replica.storage.disk());
-        if (replica.ownership().epoch() == 0) {
-            membership.adopt(administrator.views());
+        // A crash may have lost a view that no other server knows yet.
+        if (replica.ownership().epoch() < administrator.announcedEpoch(replica.self())) {
+            membership.adopt(administrator.announceTo(replica.self()));
         } else {
             replica.host.state(PartitionOwnership.EPOCH, replica.ownership().epoch());
             viewChanged();
@@ -286,7 +287,7 @@ public final class DynamoServer implements Process {
             default -> false;
         };
         if (done) {
-            membership.adopt(administrator.views());
+            membership.adopt(administrator.announceTo(replica.self()));
         }
         return done;
     }

@@ -16,6 +16,7 @@ public final class Administrator {
     private final int leastMembers;
     private final List<View> views = new ArrayList<>();
     private final Map<NodeId, Integer> disks = new TreeMap<>();
+    private final Map<NodeId, Integer> announced = new TreeMap<>();
     private final Map<Long, Long> issued = new TreeMap<>();
 
     /**
@@ -31,6 +32,17 @@ public final class Administrator {
     /** All views so far, in order; at least one. */
     public List<View> views() {
         return List.copyOf(views);
+    }
+
+    /** Returns all views, and records that a server is responsible for spreading them. */
+    public List<View> announceTo(NodeId server) {
+        announced.put(server, views.size());
+        return views();
+    }
+
+    /** Returns the latest epoch that was announced to a server, and at least the first. */
+    public long announcedEpoch(NodeId server) {
+        return announced.getOrDefault(server, 1);
     }
 
     /** Returns the epoch of the latest view. */
