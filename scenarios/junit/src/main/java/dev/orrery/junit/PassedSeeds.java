@@ -144,7 +144,7 @@ final class PassedSeeds {
                 ? Long.MAX_VALUE
                 : run.effectiveFaults().get(0).at();
         for (Operation each : run.history().operations()) {
-            successes.merge(each.f(), each.outcome() == Outcome.OK ? 1L : 0, Long::sum);
+            successes.merge(each.f(), SeedCounts.isSuccess(each) ? 1L : 0, Long::sum);
             Set<String> answers = each.invokedAt() < firstFault ? answersBefore : answersAfter;
             if (each.outcome() == Outcome.OK && answers.size() < 2) {
                 answers.add(each.f() + " returned " + (each.output() == null ? "nothing" : each.output()));

@@ -1,6 +1,7 @@
 package dev.orrery.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.junit.example.Store;
 import dev.orrery.junit.example.Store.StoreClient;
@@ -57,5 +58,18 @@ final class PassedSeedsTest {
                         .filter(line -> line.contains("workload.clients"))
                         .count(),
                 "seed 1");
+    }
+
+    @Test
+    void expectedFailureIsRequiredEvenWithFewerSeeds() {
+        Trial trial = Trial.of("correct-store", new Seed(1))
+                .servers(1, Store::new)
+                .clients(1, StoreClient::ofPrimary)
+                .workload((client, ordinal, random) -> new Invocation("write", 0L, ordinal), new KeyValueModel())
+                .set("expect", "linearizable");
+        PassedSeeds passed = new PassedSeeds();
+        passed.add(trial, assertThrows(AssertionError.class, () -> trial.run(Duration.ofSeconds(1))));
+
+        assertThrows(AssertionError.class, () -> passed.requirePass(/* hasAllSeeds= */ false));
     }
 }

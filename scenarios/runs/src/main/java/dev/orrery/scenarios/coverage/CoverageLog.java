@@ -1,13 +1,13 @@
 package dev.orrery.scenarios.coverage;
 
 import dev.orrery.scenarios.coverage.Coverage.Cell;
+import dev.orrery.scenarios.result.SeedCounts;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.MessageReceiver;
 import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.PrintedLine;
@@ -137,8 +137,7 @@ public final class CoverageLog implements Observer {
     private void addOperations(List<Operation> operations, String system) {
         Map<String, Boolean> succeeded = new HashMap<>();
         for (Operation operation : operations) {
-            boolean isSuccess = operation.outcome() == Outcome.OK && !Boolean.FALSE.equals(operation.output());
-            succeeded.merge(operation.f(), isSuccess, Boolean::logicalOr);
+            succeeded.merge(operation.f(), SeedCounts.isSuccess(operation), Boolean::logicalOr);
         }
         succeeded.forEach((f, once) -> {
             add(Aspect.OPERATIONS, f + " of " + system, "");

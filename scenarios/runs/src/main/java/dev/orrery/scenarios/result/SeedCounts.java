@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.result;
 
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,6 +30,11 @@ public record SeedCounts(
 
     /** A verdict, with the reasons why it is not a pass. */
     public record Judgement(Verdict verdict, List<String> reasons) {}
+
+    /** Returns whether an operation had its effect. A rejection, as of a compare-and-set, is only a response. */
+    public static boolean isSuccess(Operation operation) {
+        return operation.outcome() == Operation.Outcome.OK && !Boolean.FALSE.equals(operation.output());
+    }
 
     /** Describes the goals and the expected failure that at least one run must show, but none did. */
     public List<String> missing() {

@@ -64,7 +64,7 @@ public final class ScenarioKeys {
             .examples("The leader is partitioned three times.", "\"Power fails: what was not synced is lost.\"");
 
     private static final Key<Scenario, SystemSpec> SYSTEM = Key.<Scenario, SystemSpec>of(
-                    "system", SystemKeys.SHAPE, Scenario::system, "The system under test.")
+                    "system", SystemKeys.SHAPE, SystemKeys::written, "The system under test.")
             .required()
             .examples("{name: raft-kv, nodes: 3}", "{name: raft-kv, nodes: 5}")
             .readFirst()

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.SystemSpec.Node;
 import dev.orrery.scenarios.language.ProblemCode;
@@ -227,7 +228,7 @@ final class SystemKeys {
     private static final Key<SystemSpec, Map<String, String>> OPTIONS = Key.<SystemSpec, Map<String, String>>of(
                     "options",
                     new OptionsForm("system", scope -> scope.known(Facts.SYSTEM).map(SystemProvider::options)),
-                    system -> chosen(system.provider().options(), system.options()),
+                    SystemKeys::stated,
                     "The options of the system. `orrery list systems` shows them with their defaults.")
             .allowEmpty()
             .defaultValue("{}")
@@ -265,6 +266,21 @@ final class SystemKeys {
     /** Returns whether a name is reserved for clients: c1, c2 and so on. */
     static boolean isClientName(String name) {
         return name.matches("c[0-9]+");
+    }
+
+    /** Returns a scenario's system as it is written. A stated default matters only in a hunt, which then does not vary that option. */
+    static SystemSpec written(Scenario scenario) {
+        SystemSpec system = scenario.system();
+        List<Option<?>> table = system.provider().options();
+        return scenario.hunt() ? system : system.withOptions(Options.of(table, chosen(table, system.options())));
+    }
+
+    private static Map<String, String> stated(SystemSpec system) {
+        Map<String, String> texts = system.options().texts();
+        system.provider().options().stream()
+                .filter(option -> !system.options().isChosen(option))
+                .forEach(option -> texts.remove(option.name(), option.initial()));
+        return texts;
     }
 
     /** Returns the options that differ from their defaults. */
