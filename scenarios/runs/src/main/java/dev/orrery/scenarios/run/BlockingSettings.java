@@ -12,13 +12,16 @@ import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The search for the settings that prevent every request from succeeding in a run without faults. It reruns the seed with one change at a time. */
 final class BlockingSettings {
     private static final long MAX_EVENTS = 200_000;
+    private static final Pattern NUMBER = Pattern.compile("\\d+(\\.\\d+)?");
 
     private BlockingSettings() {}
 
@@ -44,8 +47,10 @@ final class BlockingSettings {
                 changes);
         scenario.system().options().texts().forEach((name, value) -> {
             if (name.endsWith("timeout")) {
-                // A zero before each unit makes the timeout ten times as long.
-                changes.add("system.options." + name + "=" + value.replaceAll("([a-z]+)", "0$1"));
+                String longer = NUMBER.matcher(value)
+                        .replaceAll(number ->
+                                new BigDecimal(number.group()).movePointRight(1).toPlainString());
+                changes.add("system.options." + name + "=" + longer);
             }
         });
         changes.addAll(List.of(
