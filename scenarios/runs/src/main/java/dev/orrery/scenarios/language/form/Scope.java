@@ -8,6 +8,8 @@ import dev.orrery.scenarios.language.YamlNode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -82,7 +84,7 @@ public final class Scope {
             return;
         }
         Optional<String> near = meant(word, known);
-        problem(code, at, near.isPresent() ? message : message + "; " + listed(what, known), near);
+        problem(code, at, near.isPresent() ? message : message + "; " + listed(what, word, known), near);
     }
 
     /** Returns the allowed word that a foreign or mistyped word probably stands for. */
@@ -186,11 +188,16 @@ public final class Scope {
         return Optional.ofNullable((T) facts.get(fact));
     }
 
-    private static String listed(String what, Collection<String> known) {
+    private static String listed(String what, String word, Collection<String> known) {
         if (known.isEmpty()) {
             return "there are none";
         }
-        String first = String.join(", ", known.stream().limit(MAX_LISTED).toList());
+        // If not all names fit, those that share a word with the unknown name come first.
+        List<String> parts = known.size() > MAX_LISTED ? List.of(word.split("[-_]", -1)) : List.of();
+        String first = known.stream()
+                .sorted(Comparator.comparing(name -> Collections.disjoint(parts, List.of(name.split("-", -1)))))
+                .limit(MAX_LISTED)
+                .collect(Collectors.joining(", "));
         int more = known.size() - MAX_LISTED;
         String command = switch (what) {
             case "system", "workload", "check", "metric", "profile" -> " (run 'orrery list " + what + "s')";
