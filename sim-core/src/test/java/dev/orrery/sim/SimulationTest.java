@@ -31,6 +31,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulationTest {
     private static final long MS = 1_000_000;
@@ -234,8 +236,9 @@ class SimulationTest {
         assertEquals(List.of(), process(simulation, n1).heard);
     }
 
-    @Test
-    void requestIsAnsweredOrTimesOut() {
+    @ParameterizedTest
+    @CsvSource({"KEEP, REFUSED at 22", "WIPE, TIMED_OUT at 30"})
+    void requestIsRefusedByARunningMachineAndTimesOutOtherwise(CrashPolicy policy, String end) {
         List<String> ends = new ArrayList<>();
         Simulation simulation = simulation(1);
         NodeId n1 = simulation.add("n1", scripted(process -> {}));
@@ -255,9 +258,9 @@ class SimulationTest {
             process.host.after(
                     "again", 20 * MS, () -> process.host.request(n1, new Hello("no receiver"), 10 * MS, response));
         }));
-        simulation.at(15 * MS, () -> simulation.kill(n1, CrashPolicy.KEEP));
+        simulation.at(15 * MS, () -> simulation.kill(n1, policy));
         simulation.runUntil(SECOND);
-        assertEquals(List.of("answered at 2", "TIMED_OUT at 30"), ends);
+        assertEquals(List.of("answered at 2", end), ends);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.algorithms.proxy.ProxyMessage.Forward;
 import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
 import dev.orrery.algorithms.proxy.ProxyMessage.Probe;
-import dev.orrery.algorithms.proxy.ProxyMessage.Refused;
 import dev.orrery.algorithms.proxy.ProxyMessage.Reset;
 import dev.orrery.algorithms.proxy.ProxyMessage.Served;
 import dev.orrery.sim.cpu.CpuDemand;
@@ -41,8 +40,6 @@ final class Backend implements Server, CpuDemand {
     /** The lookups of the requests that have a core, by attempt. */
     private final Map<Integer, Lookup> started = new TreeMap<>();
 
-    private boolean hasEnded;
-
     Backend(Host host, List<NodeId> proxies, Pool pool, Options options, Traffic traffic) {
         this.host = host;
         this.proxies = proxies;
@@ -61,9 +58,8 @@ final class Backend implements Server, CpuDemand {
 
     @Override
     public boolean remain(Host system) {
-        hasEnded = true;
         resetConnections(system);
-        return true;
+        return false;
     }
 
     @Override
@@ -85,7 +81,7 @@ final class Backend implements Server, CpuDemand {
 
     @Override
     public long serviceNanos(Message message, long configuredNanos) {
-        if (hasEnded || !(message instanceof Forward forward) || !traffic.isConnected(host.self(), forward.attempt())) {
+        if (!(message instanceof Forward forward) || !traffic.isConnected(host.self(), forward.attempt())) {
             return 0;
         }
         Lookup lookup = lookUp(forward.request().key());
@@ -113,9 +109,7 @@ final class Backend implements Server, CpuDemand {
 
     @Override
     public void receive(NodeId from, Message message, Reply reply) {
-        if (hasEnded) {
-            reply.with(new Refused());
-        } else if (!(message instanceof Forward forward)) {
+        if (!(message instanceof Forward forward)) {
             reply.with(new Probe());
         } else if (started.containsKey(forward.attempt())) {
             respond(forward, started.remove(forward.attempt()), reply);

@@ -6,6 +6,9 @@ import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -13,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A record of the servers that proxies have marked as down or removed. Times are true virtual nanoseconds. */
 final class Exclusions implements Observer {
@@ -24,8 +28,84 @@ final class Exclusions implements Observer {
     /** By proxy, the changes of its reason for having no server. The reason is empty while it has a server. */
     private final Map<NodeId, NavigableMap<Long, String>> reasons = new TreeMap<>();
 
+    /** By proxy and server, each exclusion of a server that has had a fault. */
+    private final Map<List<NodeId>, Return> awaited = new LinkedHashMap<>();
+
+    private final List<Return> returns = new ArrayList<>();
+    private final Set<NodeId> stopped = new TreeSet<>();
+    private final Traffic traffic;
+    private final Set<NodeId> pool;
+
+    /** A time in which a proxy excluded a server that was running and reachable again. */
+    private static final class Return {
+        final List<NodeId> link;
+        long from = Long.MAX_VALUE;
+        long until = Long.MAX_VALUE;
+
+        Return(List<NodeId> link) {
+            this.link = link;
+        }
+
+        long overlap(long start, long end) {
+            return Math.min(until, end) - Math.max(from, start);
+        }
+    }
+
+    Exclusions(Traffic traffic, Set<NodeId> pool) {
+        this.traffic = traffic;
+        this.pool = pool;
+    }
+
+    @Override
+    public void role(NodeId node, String role, long at) {
+        stopped.remove(node);
+        conditionsChanged(at);
+    }
+
+    @Override
+    public void conditionsChanged(long at) {
+        for (Return each : List.copyOf(awaited.values())) {
+            boolean isExcluded = pool.contains(each.link.get(1))
+                    && byProxy.getOrDefault(each.link.get(0), Collections.emptySet())
+                            .contains(each.link.get(1));
+            if (isExcluded && isUsable(each.link.get(0), each.link.get(1))) {
+                each.from = Math.min(each.from, at);
+            } else {
+                each.until = at;
+                awaited.remove(each.link);
+                if (each.from < at) {
+                    returns.add(each);
+                }
+            }
+        }
+        byProxy.forEach((proxy, excluded) -> excluded.stream()
+                .filter(server -> !isUsable(proxy, server))
+                .forEach(server -> awaited.computeIfAbsent(List.of(proxy, server), Return::new)));
+    }
+
+    private boolean isUsable(NodeId proxy, NodeId server) {
+        return !stopped.contains(server) && traffic.canServe(proxy, server);
+    }
+
+    /** Describes the longest exclusion of a server that was back during a period; null if there was none. */
+    @Nullable
+    String lateReturns(long from, long to, String settings) {
+        List<Return> late = Stream.concat(returns.stream(), awaited.values().stream())
+                .filter(each -> each.overlap(from, to) > 0)
+                .toList();
+        return late.stream()
+                .max(Comparator.comparingLong(each -> each.overlap(from, to)))
+                .map(longest -> longest.link.get(1) + " was back at " + Durations.brief(longest.from) + ", but "
+                        + longest.link.get(0) + " excluded it until "
+                        + (longest.until == Long.MAX_VALUE ? "the end" : Durations.brief(longest.until))
+                        + " because of " + settings
+                        + (late.size() > 1 ? " (the longest of " + late.size() + " such delays)" : ""))
+                .orElse(null);
+    }
+
     void record(NodeId proxy, Set<NodeId> excluded, String reason, long at) {
         byProxy.put(proxy, excluded);
+        conditionsChanged(at);
         excluded.forEach(server -> counts.putIfAbsent(server, new ArrayList<>(List.of(new Exhibit.Point(0, 0)))));
         counts.forEach((server, points) -> {
             long count = byProxy.values().stream()
@@ -46,6 +126,8 @@ final class Exclusions implements Observer {
         if (byProxy.containsKey(node)) {
             record(node, new TreeSet<>(), "", at);
         }
+        stopped.add(node);
+        conditionsChanged(at);
     }
 
     /** Describes each proxy that had no server for most of a period. */

@@ -5,10 +5,13 @@ import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.system.SystemProvider.DriverFeature;
 import dev.orrery.sim.workload.shared.Requests;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -55,6 +58,20 @@ public final class LoadBalancer implements SystemProvider {
     @Override
     public boolean reports(String metric, Options options) {
         return metric.equals("balance.requests");
+    }
+
+    @Override
+    public Set<DriverFeature> driverFeatures() {
+        return EnumSet.of(DriverFeature.RETRIES, DriverFeature.POOL, DriverFeature.HEDGING);
+    }
+
+    @Override
+    public @Nullable String doubt(Options options) {
+        return options.get(ProxyOptions.SLOW_START) > 0
+                        && ProxyOptions.isHaproxy(options)
+                        && options.get(ProxyOptions.CHECK_INTERVAL) == 0
+                ? "'slow-start' has no effect on a restart that the proxy does not notice: set 'check-interval'"
+                : null;
     }
 
     @Override

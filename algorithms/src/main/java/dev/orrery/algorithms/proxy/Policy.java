@@ -4,6 +4,7 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.Spillover;
 import dev.orrery.sim.node.Host;
+import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -146,7 +147,21 @@ final class Policy {
         return server(
                 current.members().size() > candidates.size()
                         ? current.owner(hash)
-                        : Spillover.first(current, hash, member -> accepted.test(server(member))));
+                        : Spillover.first(
+                                current,
+                                hash,
+                                member -> accepted.test(server(member)) && takes(server(member), hash, candidates)));
+    }
+
+    /** During its slow start, a server takes a growing part of its keys, so that its share follows its weight. */
+    private static boolean takes(Upstream server, long hash, List<Upstream> candidates) {
+        if (!server.isWarming()) {
+            return true;
+        }
+        double share = server.weight() / (double) weight(candidates);
+        double fullShare = server.fullWeight()
+                / (double) candidates.stream().mapToLong(Upstream::fullWeight).sum();
+        return new RandomStream(hash).below(1000) < 1000 * share / fullShare;
     }
 
     private Upstream server(Member member) {

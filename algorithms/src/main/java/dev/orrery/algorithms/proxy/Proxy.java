@@ -71,6 +71,7 @@ final class Proxy implements Server {
         if (loadedVersion == pool.version) {
             return;
         }
+        boolean isRunning = loadedVersion >= 0;
         loadedVersion = pool.version;
         servers.removeIf(server -> !isInPool(server));
         long interval = options.get(ProxyOptions.CHECK_INTERVAL);
@@ -81,6 +82,9 @@ final class Proxy implements Server {
             if (interval > 0 && config.isChecked() && config.server().up()) {
                 new HealthCheck(host, server, pool, options, traffic)
                         .schedule(interval / pool.servers.size() * servers.size());
+            }
+            if (isRunning) {
+                server.startSlowly();
             }
             servers.add(server);
         }

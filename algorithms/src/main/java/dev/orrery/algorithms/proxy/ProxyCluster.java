@@ -3,6 +3,7 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -18,7 +19,9 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The proxies, backends and clients of one run. */
 final class ProxyCluster implements Cluster {
@@ -49,7 +52,12 @@ final class ProxyCluster implements Cluster {
 
     @Override
     public Client client(Host host) {
-        return new ProxyClient(host, proxies);
+        return client(host, Driver.none(host));
+    }
+
+    @Override
+    public Client client(Host host, Driver driver) {
+        return new ProxyClient(host, driver, proxies);
     }
 
     @Override
@@ -68,9 +76,26 @@ final class ProxyCluster implements Cluster {
         return (from, to) -> {
             List<String> reasons = pool.exclusions.reasons(from, to);
             reasons.add(conditions.stopped(nodes, from, to));
+            String retried = options.get(ProxyOptions.RETRIES) > 0 ? ", and any retries added to the load" : "";
+            pool.all.stream()
+                    .map(server -> traffic.burst(server, from))
+                    .filter(burst -> !burst.isEmpty())
+                    .forEach(burst -> reasons.add(burst + retried));
             reasons.remove("");
-            return reasons.isEmpty() ? null : String.join(", ", reasons);
+            Optional.ofNullable(lateReturns(from, to)).ifPresent(reasons::add);
+            return reasons.isEmpty() ? null : String.join("; ", reasons);
         };
+    }
+
+    @Override
+    public @Nullable String lateReturns() {
+        return lateReturns(0, traffic.now());
+    }
+
+    private @Nullable String lateReturns(long from, long to) {
+        String active = "'check-interval' and 'check-rise'";
+        String passive = "'fail-timeout'" + (options.get(ProxyOptions.CHECK_INTERVAL) > 0 ? ", " + active : "");
+        return pool.exclusions.lateReturns(from, to, ProxyOptions.isHaproxy(options) ? active : passive);
     }
 
     @Override

@@ -43,9 +43,6 @@ sealed interface ProxyMessage extends Message {
     /** An active health check, and the response to it. */
     record Probe() implements ProxyMessage {}
 
-    /** The response of a machine whose process has ended. */
-    record Refused() implements ProxyMessage {}
-
     /** The end of a backend's connections, which fails all attempts before the given index. */
     record Reset(int before) implements ProxyMessage {}
 }

@@ -163,6 +163,11 @@ final class ProxyOptions {
     static final Option<Long> RISE = forChecks(Option.count(
             "check-rise", 2, 1, 1_000_000, "Number of consecutive passed checks that mark a server as up."));
 
+    static final Option<Long> SLOW_START = optional(
+            "slow-start",
+            "0s",
+            "Time over which the weight and max-conns of a server grow to their full values, after it was added or marked as up"
+                    + " again, like HAProxy's slowstart. A map-based placement ignores the weight. 0s disables it.");
     static final Option<Long> CACHE_SIZE = Option.count(
             "cache-size",
             0,
@@ -198,6 +203,7 @@ final class ProxyOptions {
             CHECK,
             FALL,
             RISE,
+            SLOW_START,
             CACHE_SIZE,
             MISS_COST);
 

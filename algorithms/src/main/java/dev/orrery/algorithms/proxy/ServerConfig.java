@@ -31,15 +31,16 @@ record ServerConfig(
         boolean isChecked,
         long maxFails,
         long failTimeoutNanos,
+        long slowStartNanos,
         int maxConnections,
         int workPercent,
         boolean sharesCores,
         BitSet slots) {
     static final String PARAMETERS =
-            "weight=N, id=N, max-fails=N, fail-timeout=DURATION, max-conns=N, work=PERCENT, slots=FIRST-LAST, backup, down, named, shared and unchecked";
+            "weight=N, id=N, max-fails=N, fail-timeout=DURATION, slow-start=DURATION, max-conns=N, work=PERCENT, slots=FIRST-LAST, backup, down, named, shared and unchecked";
 
     private static final Pattern PARAMETER = Pattern.compile(
-            "(weight|id|max-fails|max-conns|work)=\\d{1,9}|fail-timeout=.+|slots=\\d{1,5}-\\d{1,5}|backup|down|named|shared|unchecked");
+            "(weight|id|max-fails|max-conns|work)=\\d{1,9}|(fail-timeout|slow-start)=.+|slots=\\d{1,5}-\\d{1,5}|backup|down|named|shared|unchecked");
 
     /**
      * Returns the configuration of each node.
@@ -92,6 +93,7 @@ record ServerConfig(
         }
         int weight = number(given.get("weight"), nodeWeight);
         String failTimeout = given.get("fail-timeout");
+        String slowStart = given.get("slow-start");
         return new ServerConfig(
                 node,
                 new Server(
@@ -106,6 +108,7 @@ record ServerConfig(
                         given.get("max-fails"),
                         options.get(ProxyOptions.MAX_FAILS).intValue()),
                 failTimeout == null ? options.get(ProxyOptions.FAIL_TIMEOUT) : Durations.parse(failTimeout),
+                slowStart == null ? options.get(ProxyOptions.SLOW_START) : Durations.parse(slowStart),
                 number(given.get("max-conns"), 0),
                 number(given.get("work"), 100),
                 given.containsKey("shared"),

@@ -3,6 +3,7 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.NodeId;
@@ -73,6 +74,10 @@ final class Traffic implements Observer {
                         && simulation.canReach(backend, proxy));
     }
 
+    boolean canServe(NodeId proxy, NodeId backend) {
+        return canConnect(proxy, backend) && (simulation == null || !simulation.isPaused(backend));
+    }
+
     Entry begin(NodeId proxy, NodeId backend) {
         Entry entry = new Entry(attempts(backend), canConnect(proxy, backend));
         to(backend).add(entry);
@@ -116,6 +121,18 @@ final class Traffic implements Observer {
                         .map(entry -> entry.nanos)
                         .min(Long::compare)
                         .orElse(null));
+    }
+
+    /** Describes the stuck attempts on a backend that failed together as an outage began; empty if there were none. */
+    String burst(NodeId backend, long at) {
+        long stuck = to(backend).stream()
+                .filter(entry -> entry.hasFailed
+                        && entry.nanos >= Outages.MIN_NANOS
+                        && Math.abs(entry.sentAt + entry.nanos - at) < Outages.MIN_NANOS)
+                .count();
+        return stuck < 2
+                ? ""
+                : Counted.of(stuck, "request") + " that had been stuck on " + backend + " failed together";
     }
 
     private static long count(List<Entry> attempts, Lookup lookup) {

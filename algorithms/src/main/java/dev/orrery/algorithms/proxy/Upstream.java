@@ -2,10 +2,14 @@ package dev.orrery.algorithms.proxy;
 
 import dev.orrery.sim.node.Host;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** One proxy's state of a backend, which all of its requests share: the health, and the requests in flight. */
 final class Upstream {
     private static final long SECOND = 1_000_000_000;
+
+    /** The number of steps in which slow start raises a weight, as in HAProxy. */
+    private static final int STEPS = 16;
 
     final ServerConfig config;
     private final Host host;
@@ -26,6 +30,9 @@ final class Upstream {
 
     private long fails;
 
+    /** The time in nanoseconds at which its slow start began; null if it had none. */
+    private @Nullable Long warmingSince;
+
     /** The second at which the current period of the passive check started. */
     private long periodFrom;
 
@@ -39,7 +46,7 @@ final class Upstream {
         this.config = config;
         this.host = host;
         this.onHealthChange = onHealthChange;
-        this.effectiveWeight = weight();
+        this.effectiveWeight = fullWeight();
     }
 
     void setPassiveCheck(boolean isOn) {
@@ -49,7 +56,33 @@ final class Upstream {
         });
     }
 
+    void startSlowly() {
+        warmingSince = config.slowStartNanos() > 0 ? host.clock().monotonic() : null;
+    }
+
+    /** Returns a value in proportion to the part of the slow start that has passed. HAProxy counts whole seconds. */
+    private long warmed(long full) {
+        if (warmingSince == null) {
+            return full;
+        }
+        long seconds = (config.slowStartNanos() - 1) / SECOND + 1;
+        return full * Math.min(seconds, (host.clock().monotonic() - warmingSince) / SECOND) / seconds;
+    }
+
+    private long step() {
+        return Math.min(STEPS, warmed(STEPS) + 1);
+    }
+
+    boolean isWarming() {
+        return step() < STEPS;
+    }
+
+    /** Returns the current weight, in steps of slow start. */
     long weight() {
+        return fullWeight() * step();
+    }
+
+    long fullWeight() {
         return config.server().weight();
     }
 
@@ -58,7 +91,7 @@ final class Upstream {
     }
 
     boolean isFull() {
-        return config.maxConnections() > 0 && inFlight >= config.maxConnections();
+        return config.maxConnections() > 0 && inFlight >= Math.max(1, warmed(config.maxConnections()));
     }
 
     private boolean hasFailedTooOften() {
@@ -75,9 +108,9 @@ final class Upstream {
 
     /** Adds one round's weight to the credit, and returns that weight. */
     long earnCredit() {
-        long earned = effectiveWeight;
+        long earned = effectiveWeight * step();
         credit += earned;
-        effectiveWeight = Math.min(weight(), earned + 1);
+        effectiveWeight = Math.min(fullWeight(), effectiveWeight + 1);
         return earned;
     }
 
@@ -99,7 +132,7 @@ final class Upstream {
         if (maxFails > 0) {
             periodFrom = second();
             hasFailedInPeriod = true;
-            effectiveWeight = Math.max(0, effectiveWeight - weight() / maxFails);
+            effectiveWeight = Math.max(0, effectiveWeight - fullWeight() / maxFails);
             changeHealth(() -> fails++);
         }
     }
@@ -117,6 +150,9 @@ final class Upstream {
         boolean wasHealthy = isHealthy();
         change.run();
         if (isHealthy() != wasHealthy) {
+            if (!wasHealthy) {
+                startSlowly();
+            }
             onHealthChange.accept(this);
         }
     }

@@ -32,6 +32,11 @@ public final class LeaderSearch {
 
     private NodeId target;
 
+    /** The server that succeeded last, and the number of that request. */
+    private @Nullable NodeId leader;
+
+    private long foundAt = -1;
+
     /**
      * Creates a search that begins with a random server.
      *
@@ -50,8 +55,26 @@ public final class LeaderSearch {
     }
 
     /** Records that a server leads. */
-    public void found(NodeId leader) {
-        target = leader;
+    public void found(NodeId server) {
+        target = server;
+    }
+
+    /** Records that a server has executed the request with the given number. */
+    void found(NodeId server, long request) {
+        found(server);
+        leader = server;
+        foundAt = request;
+    }
+
+    /** Returns the leader if a request that was sent after the given one has succeeded; otherwise null. */
+    @Nullable
+    NodeId foundSince(long request) {
+        return foundAt > request && target.equals(leader) ? leader : null;
+    }
+
+    /** Returns the number of the latest request. */
+    long requests() {
+        return requests;
     }
 
     /** Turns to the next server, if a server that does not lead or answer is still the target. */

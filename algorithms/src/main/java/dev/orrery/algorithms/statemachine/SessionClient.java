@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * refused. Each incarnation of the client draws a new session, so that late answers to an earlier one cannot be confused with its
  * own.
  */
-public final class SessionClient implements Client {
+public final class SessionClient implements Client, Driver.Connection {
     /** Leaves initial numbers of 40 bits, so that two incarnations of a client hardly ever share one. */
     private static final int FIRST_NUMBER_SHIFT = 24;
 
@@ -35,7 +35,7 @@ public final class SessionClient implements Client {
 
     private final Host host;
     private final Driver driver;
-    private final LeaderSearch servers;
+    private final Supplier<LeaderSearch> newSearch;
     private final long retryNanos;
     private final Predicate<String> isRead;
     private final long clientId;
@@ -47,7 +47,20 @@ public final class SessionClient implements Client {
     private boolean skipsNumberAfterRetry;
     private @Nullable ClientRequest request;
     private @Nullable Completion completion;
-    /** Whether the target of the search has not answered the latest attempt. */
+    /** The search, which all concurrent requests of the client share. */
+    private LeaderSearch servers;
+
+    /** The receiver of the latest attempt, and the number of that attempt in the search. */
+    private NodeId target;
+
+    private long attempt;
+
+    /** Whether the connection to the target has closed, and how many connections have closed during the current command. */
+    private boolean isClosed;
+
+    private int closings;
+
+    /** Whether the target has not answered the latest attempt. */
     private boolean isSilent;
     /** The number of attempts to send the current command; {@link #refused} counts those that a link refused. */
     private int sent;
@@ -77,7 +90,9 @@ public final class SessionClient implements Client {
             Host host, Driver driver, Supplier<List<NodeId>> directory, long retryNanos, Predicate<String> isRead) {
         this.host = host;
         this.driver = driver;
-        this.servers = new LeaderSearch(directory, host.random());
+        this.newSearch = () -> new LeaderSearch(directory, host.random());
+        this.servers = driver.shared(LeaderSearch.class, newSearch);
+        this.target = servers.target();
         this.retryNanos = driver.attemptTimeout(retryNanos);
         this.isRead = isRead;
         this.clientId = host.random().next();
@@ -86,6 +101,7 @@ public final class SessionClient implements Client {
         this.retry = host.timer("client-retry", this::tryNext);
         this.backoff = host.timer("client-backoff", this::sendToNext);
         this.deadline = host.timer("client-deadline", () -> giveUp(TIMED_OUT));
+        driver.connections().add(this);
     }
 
     /**
@@ -107,9 +123,11 @@ public final class SessionClient implements Client {
         toComplete.goesBy(new CommandId(clientId, sequenceNum));
         sent = 0;
         refused = 0;
+        closings = 0;
         hints = 0;
         deadline.set(timeoutNanos);
         driver.begin();
+        servers = driver.shared(LeaderSearch.class, newSearch);
         NodeId chosen = driver.choose(servers::members);
         sendTo(chosen == null ? servers.target() : chosen);
     }
@@ -125,22 +143,35 @@ public final class SessionClient implements Client {
         servers.answered(from);
         driver.answered(from);
         if (reply.status() == Status.OK) {
-            servers.found(from);
+            servers.found(from, attempt);
             complete().ok(reply.response());
-        } else if (from.equals(servers.target())) {
+        } else if (from.equals(target)) {
             isSilent = false;
-            follow(reply.leaderHint());
+            NodeId leader = servers.foundSince(attempt);
+            follow(leader == null || leader.equals(from) ? reply.leaderHint() : leader);
         }
     }
 
     @Override
     public void refused(NodeId to, Message message) {
-        driver.disconnected(to);
         if (message.equals(request)) {
             refused++;
-            if (to.equals(servers.target())) {
-                retry.set(pause());
-            }
+            closed(to);
+        }
+    }
+
+    @Override
+    public boolean isWaitingFor(NodeId server) {
+        return request != null && isSilent && !isClosed && server.equals(target);
+    }
+
+    /** Tries another server immediately, unless so many connections have closed that the cluster cannot be working. */
+    @Override
+    public void closed(NodeId server) {
+        driver.disconnected(server);
+        if (isWaitingFor(server)) {
+            isClosed = true;
+            retry.set(++closings <= servers.size() / 2 ? 0 : pause());
         }
     }
 
@@ -151,7 +182,10 @@ public final class SessionClient implements Client {
             return;
         }
         isSilent = true;
+        isClosed = false;
+        target = server;
         servers.requestSent(server);
+        attempt = servers.requests();
         driver.sent(server);
         boolean watches = request != null && request.command().f().equals(Watchers.WATCH);
         retry.set(retryNanos + (watches ? Watchers.WAIT_NANOS : 0));
@@ -223,14 +257,15 @@ public final class SessionClient implements Client {
 
     private void sendToNext() {
         NodeId kept = driver.keptTo();
-        sendTo(kept == null ? servers.next() : kept);
+        NodeId known = kept == null ? servers.foundSince(attempt) : kept;
+        sendTo(known == null ? servers.next() : known);
     }
 
     private void leaveSilentTarget() {
         if (isSilent) {
             isSilent = false;
-            servers.timedOut(servers.target());
-            driver.timedOut(servers.target());
+            servers.timedOut(target);
+            driver.timedOut(target);
         }
     }
 
@@ -239,7 +274,9 @@ public final class SessionClient implements Client {
         boolean neverLeft = sent > 0 && sent == refused;
         if (isSilent) {
             leaveSilentTarget();
-            servers.leave(servers.target());
+            if (servers.foundSince(attempt) == null) {
+                servers.leave(target);
+            }
         }
         Completion late = complete();
         if (neverLeft) {

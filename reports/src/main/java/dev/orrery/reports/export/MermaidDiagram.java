@@ -131,7 +131,7 @@ public final class MermaidDiagram {
         String[] why = event.text("why").split(":", 2);
         String words = switch (why[0]) {
             case "loss" -> "by chance";
-            case "down" -> "its receiver is down";
+            case "down", "refused" -> "its receiver is down";
             case "partition" -> "partition";
             default -> why[0];
         };

@@ -107,7 +107,8 @@ public final class RunPlots {
                 .widenedFor(attempts.operations());
         return Optional.of(new LinePlot(
                 "attempts",
-                "Client first attempts and retries",
+                "Client first attempts and retries"
+                        + (result.requests().from() > 0 && attempts.first().get(0) == 0 ? " after the warm-up" : ""),
                 RunTime.axis(result),
                 Axis.linear("attempts per second"),
                 List.of(

@@ -33,6 +33,15 @@ public final class RunCaveats {
         if (result.outcome().verdict() == Verdict.PASS && scenario.system().isNative() && !result.hasServices()) {
             run.crashes().ifPresent(exits -> warnings.add("a program crashed after a fault: " + exits));
         }
+        if (result.outcome().verdict() == Verdict.FAIL
+                && !result.outcome().expected()
+                && !result.source().keepGoing()
+                && run.broken() == null
+                && result.extent().virtualNanos() < scenario.duration()
+                && !scenario.faults().faults().isEmpty()
+                && run.faults().isEmpty()) {
+            warnings.add("the run failed before its first fault: to see the faults too, use --keep-going");
+        }
         ofStaleReads(result).ifPresent(warnings::add);
         ofFinalOutage(result, scenario.workload().timeout()).ifPresent(warnings::add);
         return warnings;
@@ -68,6 +77,12 @@ public final class RunCaveats {
         String name = threshold.name();
         if (name.equals(Measure.UNAVAILABLE.word()) && hasPartialOutage(result)) {
             return Optional.of(ONLY_TOTAL);
+        }
+        long listed = result.outages().stream().mapToLong(Outage::length).max().orElse(Long.MAX_VALUE);
+        if (name.equals(Measure.UNAVAILABLE.word())
+                && threshold.verdict() == Verdict.PASS
+                && result.details().measured(threshold).nanos() > 1.01 * listed) {
+            return Optional.of("this wait is not listed as an outage, because it was the startup or ordinary latency");
         }
         return ofUnknownOutcomes(name, result.requests().counts());
     }

@@ -101,4 +101,10 @@ public record Threshold(
     public String bound() {
         return comparison.sign() + " " + limitText;
     }
+
+    /** Returns this limit for another period, in the scenario's nanoseconds. */
+    @API(status = API.Status.INTERNAL)
+    public Threshold during(long from, long until) {
+        return new Threshold(name, measure, f, comparison, limit, limitText, new Part(part.zone(), from, until));
+    }
 }

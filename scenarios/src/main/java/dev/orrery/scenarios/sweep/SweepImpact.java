@@ -15,11 +15,13 @@ import dev.orrery.sim.request.RequestCounts;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The impact on the clients in all runs of a sweep: by seed, and by kind of fault. */
 final class SweepImpact {
     static final String OUTAGE = "longest outage";
+    static final String DURING = " during ";
     static final String NO_FAULT = "no fault";
 
     /** A period with several kinds of fault cannot be attributed to any of them. */
@@ -55,7 +57,7 @@ final class SweepImpact {
             if (period.effective()) {
                 String kind = period.kinds().size() > 1
                         ? OVERLAP
-                        : period.kinds().stream().findFirst().orElse(NO_FAULT);
+                        : period.kinds().stream().findFirst().orElse(NO_FAULT) + during(period.during());
                 kinds.merge(
                         kind,
                         new Kind(1, period.requests(), Sample.of(period.p99(), seed), Sample.of(period.outage(), seed)),
@@ -76,6 +78,23 @@ final class SweepImpact {
             spread("p50" + name).add(Sample.of(table.latency(operation, latency.quantile(0.5)), seed));
             spread("p99" + name).add(Sample.of(table.latency(operation, latency.quantile(0.99)), seed));
         }
+    }
+
+    private static String during(List<String> kinds) {
+        return kinds.isEmpty() ? "" : DURING + (kinds.size() == 1 ? kinds.get(0) : "several kinds");
+    }
+
+    /** Returns the worst kind of fault, if clients missed clearly more requests than without faults, or had an outage twice as long. */
+    Optional<Map.Entry<String, Kind>> blamed() {
+        Kind usual = kinds.get(NO_FAULT);
+        return worstFirst().stream()
+                .filter(row -> usual != null
+                        && usual.requests().decided() > 0
+                        && !row.getKey().equals(OVERLAP)
+                        && (ImpactTable.missesClearlyMore(row.getValue().requests(), usual.requests())
+                                || row.getValue().outage().nanos()
+                                        > 2 * usual.outage().nanos()))
+                .findFirst();
     }
 
     void add(SweepImpact others) {

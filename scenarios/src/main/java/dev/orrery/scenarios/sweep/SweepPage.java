@@ -92,12 +92,8 @@ final class SweepPage {
                 .forEach(group ->
                         page.paragraph(group.signature().check() + ": " + TextLayout.headline(group.message())));
         missed.forEach(row -> page.check(Verdict.FAIL, row.name() + ": " + row.words()));
-        impact.worstFirst().stream()
-                .filter(row ->
-                        !List.of(SweepImpact.NO_FAULT, SweepImpact.OVERLAP).contains(row.getKey()))
-                .filter(row -> row.getValue().requests().decided() > 0)
-                .limit(1)
-                .forEach(row -> page.paragraph("Worst single kind of fault for clients: " + row.getKey() + ", with "
+        impact.blamed()
+                .ifPresent(row -> page.paragraph("Worst single kind of fault for clients: " + row.getKey() + ", with "
                         + RequestFigures.answered(row.getValue().requests())
                         + " requests answered. Its longest outage: "
                         + row.getValue().outage().withSeed() + "."));
@@ -147,7 +143,10 @@ final class SweepPage {
         if (impact.kinds.keySet().stream().allMatch(SweepImpact.NO_FAULT::equals)) {
             return;
         }
-        new HtmlTable<>(impact.worstFirst())
+        List<Map.Entry<String, SweepImpact.Kind>> rows = new ArrayList<>(impact.worstFirst());
+        rows.subList(Math.min(MAX_GROUPS, rows.size()), rows.size())
+                .removeIf(row -> row.getKey().contains(SweepImpact.DURING));
+        new HtmlTable<>(rows)
                 .text("fault", Map.Entry::getKey)
                 .count("periods", row -> row.getValue().periods())
                 .number(
@@ -157,7 +156,10 @@ final class SweepPage {
                 .number("worst outage (seed)", row -> row.getValue().outage().withSeed())
                 .write(page.lead("impact", "Impact by kind of fault"));
         page.note(
-                "A period is a fault with the recovery from it. The kind with the most missed requests per period is first.");
+                "A period is a fault with the recovery from it. The kind with the most missed requests per period is first."
+                        + (rows.size() < impact.kinds.size()
+                                ? " Milder combinations of kinds are only in part.json."
+                                : ""));
     }
 
     private void thresholds() {

@@ -47,7 +47,7 @@ final class CommandAgreementTest {
             run agreement/killed.yaml --seed 1 | /thresholds/0/verdict | fail
             run agreement/paused-holder.yaml --seed 1 | /impact/periods/1/outage/atLeast | true
             run agreement/standbys.yaml --seed 1 | /thresholds/0/verdict | inconclusive
-            run agreement/two-kills.yaml --seed 1 | /impact/periods/1/outage/atLeast | false
+            run agreement/two-kills.yaml --seed 1 | /impact/periods/2/outage/atLeast | false
             run agreement/goal.yaml --seed 1 --set thresholds.messages/op=<4.5 | /thresholds/0/verdict | fail
             run copies-lost-writes --seed 1 --set thresholds={"writes-lost":{"limit":"<1","until":"4s"}} | /settingWarnings/0/key | thresholds.writes-lost
             compare agreement/expected.yaml --base thresholds=null --base expect=pass --set checks=[election-safety] --seeds 4 | /variants/0/result | inconclusive

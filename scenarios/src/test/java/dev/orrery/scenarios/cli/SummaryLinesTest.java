@@ -76,7 +76,7 @@ final class SummaryLinesTest {
         assertTrue(
                 lines.stream()
                         .anyMatch(line ->
-                                line.startsWith("two leaders at least two of n1, n2, n4 and n5 overlapped for 10.2s")),
+                                line.startsWith("two leaders at least two of n2, n3, n4 and n5 overlapped for 10.2s")),
                 lines::toString);
     }
 
@@ -121,7 +121,7 @@ final class SummaryLinesTest {
                 .replace(runs.toString(), "runs")
                 .lines()
                 .toList();
-        assertTrue(lines.size() <= 14 && lines.stream().allMatch(line -> line.length() <= 110), lines::toString);
+        assertTrue(lines.size() <= 16 && lines.stream().allMatch(line -> line.length() <= 110), lines::toString);
     }
 
     @Test

@@ -22,12 +22,23 @@ final class SixthReleaseFilesTest extends StoredFilesContract {
         super("v1-b2e9c141", directory);
     }
 
-    /** These runs use what 0.5.0 added: clients on demand, partitions of a lock's clients, changes to a proxy's pool, and faults without effect. */
+    /** These runs use what 0.5.0 added: partitions of a lock's clients, changes to a proxy's pool, and faults without effect. */
     @ParameterizedTest
-    @ValueSource(strings = {"open-loop", "redlock", "proxy", "outage"})
+    @ValueSource(strings = {"redlock", "proxy", "outage"})
     void replayHasTheStoredDigest(String run) {
         Outcome replay = files.succeeds("replay", "runs/" + run + "/0x1");
         assertTrue(replay.out().contains(result(run).get("digest").asString()), replay::toString);
+    }
+
+    /** Clients on demand now share their view of the servers. */
+    @Test
+    void runWithClientsOnDemandOpensAndNamesTheVersionThatDiffers() {
+        Outcome replay = files.run("replay", "runs/open-loop/0x1");
+
+        assertEquals(4, replay.exitCode(), replay::toString);
+        assertTrue(replay.out().contains("0.5.0"), replay::toString);
+        files.succeeds("check", "runs/open-loop/0x1/history.edn");
+        files.succeeds("report", "runs/open-loop/0x1");
     }
 
     @Test

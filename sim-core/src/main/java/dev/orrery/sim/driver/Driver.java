@@ -6,13 +6,16 @@ import dev.orrery.sim.driver.DriverConfig.CircuitBreaker;
 import dev.orrery.sim.driver.DriverConfig.Hedging;
 import dev.orrery.sim.driver.DriverConfig.LoadBalancing;
 import dev.orrery.sim.driver.DriverConfig.Retry;
+import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -37,21 +40,55 @@ public final class Driver {
     private final Host host;
     private final Runnable retryListener;
     private final long earnedPerOperation;
-    private final Map<NodeId, Server> servers = new TreeMap<>();
-    private long saved = MAX_SAVED_RETRIES * RETRY_COST;
+    private final Map<NodeId, Long> sentAt = new TreeMap<>();
     private int attempts;
-    private int turn = -1;
-    private @Nullable NodeId chosen;
-    /** The server that has not answered since {@link #silentFrom}; null if the latest one did. */
-    private @Nullable NodeId silent;
+    private View view;
 
-    private long silentFrom;
+    /** The source of the view that another driver shares with this one; null if it has its own. */
+    private @Nullable Supplier<Driver> owner;
+
+    private Consumer<NodeId> sendListener = server -> {};
+    private List<Connection> connections = new ArrayList<>();
+
+    /** A part of a client that waits for responses. */
+    @API(status = API.Status.INTERNAL)
+    public interface Connection {
+        /** Returns whether a server has not responded to a request yet. */
+        boolean isWaitingFor(NodeId server);
+
+        /** Called when no response will come from a server. It may have handled the request. */
+        void closed(NodeId server);
+    }
+
+    /** The state of the servers and the retry budget, which the concurrent requests of a client share. */
+    private static final class View {
+        final Clock clock;
+        final Map<NodeId, Server> servers = new TreeMap<>();
+        long saved = MAX_SAVED_RETRIES * RETRY_COST;
+        int turn = -1;
+
+        @Nullable
+        NodeId chosen;
+
+        /** The server that has not answered since {@link #silentFrom}; null if the latest one did. */
+        @Nullable
+        NodeId silent;
+
+        long silentFrom;
+
+        /** The state that the system's own client shares. */
+        @Nullable
+        Object shared;
+
+        View(Clock clock) {
+            this.clock = clock;
+        }
+    }
 
     /** The state of a server, as its client sees it. Times are by its own monotonic clock, in nanoseconds. */
     private static final class Server {
         int failures;
         long closedFrom = Long.MIN_VALUE;
-        long sentAt;
         long responseNanos;
         long measuredAt = Long.MIN_VALUE;
     }
@@ -64,6 +101,7 @@ public final class Driver {
     public Driver(DriverConfig config, Host host, Runnable retryListener) {
         this.config = config;
         this.host = host;
+        this.view = new View(host.clock());
         this.retryListener = retryListener;
         this.earnedPerOperation = config.retry().budget() == null
                 ? 0
@@ -81,13 +119,51 @@ public final class Driver {
 
     /** Returns a driver with the same configuration for another connection of the same client. */
     public Driver another() {
-        return new Driver(config, host, retryListener);
+        Driver other = new Driver(config, host, retryListener);
+        other.connections = connections;
+        other.sendListener = sendListener;
+        return other;
+    }
+
+    /** Shares the view of the servers and the retry budget with the current driver of another client, as threads of one process do. */
+    @API(status = API.Status.INTERNAL)
+    public void join(Supplier<Driver> other) {
+        owner = other;
+        view = other.get().view;
+    }
+
+    /** Returns the state that the system's client shares among concurrent requests. Call this for each operation, because a restart clears it. */
+    @API(status = API.Status.INTERNAL)
+    public <T> T shared(Class<T> type, Supplier<T> initial) {
+        if (view.shared == null) {
+            view.shared = initial.get();
+        }
+        return type.cast(view.shared);
+    }
+
+    /** Returns the modifiable list of the client's connections. */
+    @API(status = API.Status.INTERNAL)
+    public List<Connection> connections() {
+        return connections;
+    }
+
+    /** Sets a listener for the receiver of each request. */
+    @API(status = API.Status.INTERNAL)
+    public void onSend(Consumer<NodeId> listener) {
+        sendListener = listener;
+    }
+
+    /** Returns whether the scenario sets an attempt timeout, or any limit or delay of retries. */
+    @API(status = API.Status.INTERNAL)
+    public boolean hasRetryPolicy() {
+        return config.attemptTimeoutNanos() > 0 || !config.retry().equals(Retry.UNLIMITED);
     }
 
     /** Starts an operation. Call this before the first attempt. */
     public void begin() {
+        view = owner == null ? view : owner.get().view;
         attempts = 1;
-        saved = Math.min(MAX_SAVED_RETRIES * RETRY_COST, saved + earnedPerOperation);
+        view.saved = Math.min(MAX_SAVED_RETRIES * RETRY_COST, view.saved + earnedPerOperation);
     }
 
     /**
@@ -106,10 +182,10 @@ public final class Driver {
             return "no answer after " + attempts + (attempts == 1 ? " attempt" : " attempts");
         }
         if (retry.budget() != null) {
-            if (saved < RETRY_COST) {
+            if (view.saved < RETRY_COST) {
                 return "the retry budget is spent";
             }
-            saved -= RETRY_COST;
+            view.saved -= RETRY_COST;
         }
         attempts++;
         retryListener.run();
@@ -162,17 +238,17 @@ public final class Driver {
         if (available.isEmpty()) {
             return null;
         }
-        chosen = switch (balancing) {
+        view.chosen = switch (balancing) {
             case LEADER -> null;
             case ROUND_ROBIN -> available.get(nextTurn(available.size()));
             case RANDOM -> host.random().pick(available);
             case STICKY ->
-                chosen != null && available.contains(chosen) && server(chosen).failures == 0
-                        ? chosen
+                view.chosen != null && available.contains(view.chosen) && server(view.chosen).failures == 0
+                        ? view.chosen
                         : another(available);
             case NEAREST -> nearest(available);
         };
-        return chosen;
+        return view.chosen;
     }
 
     /**
@@ -180,13 +256,13 @@ public final class Driver {
      * if there is none.
      */
     public @Nullable NodeId keptTo() {
-        return silent != null && now() - silentFrom < config.keepaliveNanos() ? silent : null;
+        return view.silent != null && now() - view.silentFrom < config.keepaliveNanos() ? view.silent : null;
     }
 
     /** Begins at a random server, so that the clients do not all use the same one. */
     private int nextTurn(int count) {
-        turn = turn < 0 ? host.random().below(count) : turn + 1;
-        return turn % count;
+        view.turn = view.turn < 0 ? host.random().below(count) : view.turn + 1;
+        return view.turn % count;
     }
 
     /** Breaks ties at random, so that the clients do not all measure the same server first. */
@@ -200,7 +276,7 @@ public final class Driver {
 
     private NodeId another(List<NodeId> available) {
         List<NodeId> others =
-                available.stream().filter(server -> !server.equals(chosen)).toList();
+                available.stream().filter(server -> !server.equals(view.chosen)).toList();
         RandomStream random = host.random();
         return random.pick(others.isEmpty() ? available : others);
     }
@@ -219,14 +295,17 @@ public final class Driver {
 
     /** Records a request to a server. */
     public void sent(NodeId server) {
-        if (config.keepaliveNanos() > 0 && !server.equals(silent)) {
-            silent = server;
-            silentFrom = now();
+        sendListener.accept(server);
+        if (config.keepaliveNanos() > 0 && !server.equals(view.silent)) {
+            view.silent = server;
+            view.silentFrom = now();
         }
         if (isIdle()) {
             return;
         }
-        server(server).sentAt = now();
+        sentAt.put(server, now());
+        // A probe keeps the breaker open for all other requests.
+        openIfFailing(server(server));
     }
 
     /** Records a response from a server, regardless of its content. */
@@ -238,13 +317,13 @@ public final class Driver {
         Server server = server(id);
         server.failures = 0;
         server.closedFrom = Long.MIN_VALUE;
-        measured(server);
+        measured(id);
     }
 
     /** Records that a server has rejected a request, so the client knows that its connection is gone. */
     public void disconnected(NodeId server) {
-        if (server.equals(silent)) {
-            silent = null;
+        if (server.equals(view.silent)) {
+            view.silent = null;
         }
     }
 
@@ -255,16 +334,21 @@ public final class Driver {
         }
         Server server = server(id);
         server.failures++;
-        measured(server);
+        measured(id);
+        openIfFailing(server);
+    }
+
+    private void openIfFailing(Server server) {
         CircuitBreaker breaker = config.circuitBreaker();
         if (breaker != null && server.failures >= breaker.consecutiveFailures()) {
             server.closedFrom = now() + breaker.openNanos();
         }
     }
 
-    private void measured(Server server) {
+    private void measured(NodeId id) {
+        Server server = server(id);
         server.measuredAt = now();
-        server.responseNanos = now() - server.sentAt;
+        server.responseNanos = now() - sentAt.getOrDefault(id, 0L);
     }
 
     /** Returns whether no decision depends on the servers' answers. */
@@ -273,10 +357,11 @@ public final class Driver {
     }
 
     private Server server(NodeId id) {
-        return servers.computeIfAbsent(id, unknown -> new Server());
+        return view.servers.computeIfAbsent(id, unknown -> new Server());
     }
 
-    private long now() {
-        return host.clock().monotonic();
+    /** Returns the time of the client's process in nanoseconds. */
+    long now() {
+        return view.clock.monotonic();
     }
 }

@@ -75,6 +75,9 @@ final class Execution {
         begin(occurrence);
         if (outcome != null) {
             outcome.fired(occurrence);
+            occurrence.written = planned.fault() instanceof Partition
+                    ? planned.fault()
+                    : occurrence.fault.aimedAt(planned.fault().target());
         } else {
             random.add(occurrence);
         }
@@ -160,6 +163,10 @@ final class Execution {
 
     List<ExecutedFault> executed() {
         return occurrences.stream().map(this::executed).toList();
+    }
+
+    List<Fault> written() {
+        return occurrences.stream().map(occurrence -> occurrence.written).toList();
     }
 
     List<ExecutedFault> effective() {

@@ -312,6 +312,12 @@ public final class FaultInjector {
         return execution.executed();
     }
 
+    /** Returns each executed fault with the target that the scenario states, such as a role. */
+    @API(status = INTERNAL)
+    public List<Fault> written() {
+        return execution.written();
+    }
+
     /** Returns the started faults that have had an effect so far. For example, a partition must have blocked a message. */
     @API(status = INTERNAL)
     public List<ExecutedFault> effective() {

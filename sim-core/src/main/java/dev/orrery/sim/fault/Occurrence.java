@@ -29,6 +29,9 @@ final class Occurrence {
     final List<List<NodeId>> groups;
 
     String what;
+
+    /** The fault as the scenario states it, with the executed values instead of ranges where that is possible. */
+    Fault written;
     /** The links on which it imposes its condition; null for those that follow from its target. */
     @Nullable
     LinkSet chosenLinks;
@@ -55,6 +58,7 @@ final class Occurrence {
         this.simulation = context.simulation;
         this.number = number;
         this.fault = resolved.fault();
+        this.written = fault;
         this.at = simulation.now();
         this.length = length;
         this.nodes = resolved.nodes();

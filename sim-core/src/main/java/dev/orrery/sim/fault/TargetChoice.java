@@ -32,7 +32,23 @@ final class TargetChoice {
     List<NodeId> choose(Target target, Predicate<NodeId> suitable, @Nullable NodeId reporter, long key) {
         List<NodeId> selected = selected(target, reporter);
         List<NodeId> able = selected.stream().filter(suitable).toList();
-        return lowest(able, count(target, selected.size()), key);
+        boolean meansTheLeader =
+                target.mode() == Target.Mode.ONE && ("leader".equals(target.role()) || "primary".equals(target.role()));
+        List<NodeId> acting =
+                meansTheLeader ? able.stream().filter(this::reachesMajority).toList() : able;
+        return lowest(acting.isEmpty() ? able : acting, count(target, selected.size()), key);
+    }
+
+    /** A paused or isolated leader keeps reporting its role after it was deposed. */
+    private boolean reachesMajority(NodeId node) {
+        List<NodeId> members = roster.members();
+        return !simulation.isPaused(node)
+                && 2
+                                * members.stream()
+                                        .filter(other ->
+                                                simulation.canReach(node, other) && simulation.canReach(other, node))
+                                        .count()
+                        > members.size();
     }
 
     /** Returns the given number of nodes with the lowest draws, in their original order; all if there are fewer. */

@@ -18,6 +18,8 @@ public enum DropReason {
     CORRUPTION("corrupt"),
     /** Sent to an incarnation that has ended. */
     DOWN("down"),
+    /** Sent to a machine whose process has ended. The sender learns of it. */
+    REFUSED("refused"),
     /** Arrived at a server whose CPU had a full queue. */
     OVERLOAD("overload");
 

@@ -39,7 +39,8 @@ public interface Process {
     }
 
     /**
-     * Called when a link rejects a message immediately, in a partition with {@code block: reject}. Dropped messages are never reported.
+     * Called when a message is refused: by a partition with {@code block: reject}, or by a machine whose process has ended. Dropped
+     * messages are never reported.
      *
      * @param to the intended receiver
      * @param message the rejected message
@@ -54,8 +55,8 @@ public interface Process {
 
     /**
      * Called after this process has ended, if its machine keeps running. Return true to keep receiving messages on behalf of the operating
-     * system, for example to refuse connections, until the node restarts or the machine fails. The default implementation returns false, so
-     * these messages are lost.
+     * system, for example to close connections, until the node restarts or the machine fails. The default implementation returns false, so
+     * these messages are {@linkplain #refused refused}.
      *
      * @param system sends messages and sets timers for the operating system; this process's own host no longer has any effect
      */

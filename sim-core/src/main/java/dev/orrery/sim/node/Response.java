@@ -11,7 +11,7 @@ public interface Response {
     void answered(Message answer);
 
     /**
-     * Called when the request has timed out, or was rejected by a link.
+     * Called when the request has timed out, or was refused.
      *
      * @param failure the reason
      */
@@ -22,7 +22,7 @@ public interface Response {
     enum Failure {
         /** No response arrived before the timeout. The request may still have been handled. */
         TIMED_OUT,
-        /** A link rejected the request, so it was definitely not handled. */
+        /** A link or a stopped server refused the request, so it was definitely not handled. */
         REFUSED
     }
 }

@@ -56,6 +56,9 @@ public final class Node {
     long countedFrom;
 
     boolean removed;
+
+    /** Whether its machine runs without a process, and refuses connections. */
+    boolean refuses;
     /** Whether its process is shutting down, and takes time for it. */
     boolean isStopping;
     /** Whether it boots again as soon as it has shut down. */

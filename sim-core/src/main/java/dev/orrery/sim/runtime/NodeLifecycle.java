@@ -86,6 +86,7 @@ public final class NodeLifecycle {
     private void boot(Node node) {
         int number = nodes.nextIncarnation(node.index);
         node.hasFinished = false;
+        node.refuses = false;
         node.remains = null;
         try {
             dispatch.beforeHandler(node);
@@ -124,6 +125,7 @@ public final class NodeLifecycle {
         }
         if (policy != CrashPolicy.KEEP) {
             node.remains = null;
+            node.refuses = false;
         }
     }
 
@@ -375,7 +377,13 @@ public final class NodeLifecycle {
         if (running != null && isMachineUp) {
             Incarnation system = new Incarnation(running, number);
             node.remains = running.process.remain(system) ? system : null;
+            nodes.forEach(other -> {
+                if (other.process() instanceof ConnectedProcess client && client.isWaitingFor(node.id)) {
+                    services.router().send(node, other.id, new ConnectedProcess.ConnectionReset(), 0);
+                }
+            });
         }
+        node.refuses = isMachineUp && node.remains == null;
     }
 
     private void end(Incarnation running) {

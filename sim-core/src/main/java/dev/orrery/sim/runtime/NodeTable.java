@@ -121,4 +121,9 @@ public final class NodeTable {
     public List<NodeId> ids() {
         return List.of(Arrays.copyOf(ids, size));
     }
+
+    /** Returns whether a node's machine refuses connections. */
+    boolean refuses(NodeId id) {
+        return id.index() < size && nodes[id.index()].refuses;
+    }
 }

@@ -25,7 +25,7 @@ public interface Client {
     /** Handles a message that is not the response to a request. The default ignores it. */
     default void receive(NodeId from, Message message) {}
 
-    /** Called when a link rejects a message. The default implementation treats the message as lost. */
+    /** Called when a link or a stopped server refuses a message. The default implementation treats the message as lost. */
     default void refused(NodeId to, Message message) {}
 
     /** Called when the client's process has ended, like {@link dev.orrery.sim.node.Process#dispose}. The default does nothing. */

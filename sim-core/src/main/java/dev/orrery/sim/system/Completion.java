@@ -34,8 +34,8 @@ public interface Completion {
     void info(String why);
 
     /**
-     * Returns a callback for a request that completes this operation: with {@link #ok} if a response arrives, with {@link #fail} if a link
-     * rejected the request, and with {@link #info} after a timeout.
+     * Returns a callback for a request that completes this operation: with {@link #ok} if a response arrives, with {@link #fail} if the
+     * request was refused, and with {@link #info} after a timeout.
      *
      * @param result extracts the operation's result from the response
      */
@@ -49,7 +49,7 @@ public interface Completion {
             @Override
             public void failed(Failure failure) {
                 if (failure == Failure.REFUSED) {
-                    fail("a link refused the request");
+                    fail("the connection was refused");
                 } else {
                     info("no answer before the timeout");
                 }

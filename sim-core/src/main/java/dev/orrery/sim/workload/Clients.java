@@ -8,7 +8,6 @@ import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.history.ClientRecorder;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestLedger;
-import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -17,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,11 @@ public final class Clients {
     }
 
     private final DriverConfig driver;
+
+    /** By the number of an initial client, the driver of its latest incarnation. */
+    private final Map<Integer, Driver> drivers = new TreeMap<>();
+
+    private Consumer<NodeId> sendListener = server -> {};
     private final RetryLog retries = new RetryLog();
     private final Map<Integer, Long> workStarts = new TreeMap<>();
     private final BitSet followUps = new BitSet();
@@ -166,13 +172,29 @@ public final class Clients {
     }
 
     private ProcessFactory generator(String name, ClientPace pace, ClientPlan plan) {
+        boolean isStandIn = accounts.size() >= load.clients();
         ClientRecorder recorder = load.isElastic()
                 ? new ClientRecorder(simulation.history(), name, processes++, previous -> processes++)
                 : new ClientRecorder(simulation.history(), name, pace.client(), load.clients());
         return host -> {
-            Client client = cluster.client(host, new Driver(driver, host, () -> retried(recorder)));
+            Driver own = new Driver(driver, host, () -> retried(recorder));
+            own.onSend(server -> sendListener.accept(server));
+            if (isStandIn) {
+                own.join(() -> Objects.requireNonNull(drivers.get(pace.client())));
+            } else {
+                drivers.put(pace.client(), own);
+            }
             return new LoadGenerator(
-                    host, client, workload, pace, plan, recorder, this, driver.cacheNanos(), pool(host.zone()));
+                    host,
+                    cluster.client(host, own),
+                    own.connections(),
+                    workload,
+                    pace,
+                    plan,
+                    recorder,
+                    this,
+                    driver.cacheNanos(),
+                    pool(host.zone()));
         };
     }
 
@@ -220,6 +242,11 @@ public final class Clients {
             Object name = operation < names.size() ? names.get(operation) : null;
             return name == null ? Witness.NOWHERE : cluster.placeOf(name);
         };
+    }
+
+    /** Sets a listener for the receiver of each request that a driver sends. */
+    public void onSend(Consumer<NodeId> listener) {
+        sendListener = listener;
     }
 
     /** Returns the retries of the clients. */

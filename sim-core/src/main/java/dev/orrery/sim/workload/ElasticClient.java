@@ -18,7 +18,7 @@ final class ElasticClient {
     private final Runnable addStandIn;
     private final long loadUntil;
 
-    /** The idle stand-ins. The most recently used is first, because it knows most about the servers. */
+    /** The idle stand-ins. The most recently used is first. */
     private final Deque<NodeId> idle = new ArrayDeque<>();
 
     /** Whether a request waits because the initial client does not run, or no more clients may be added. */

@@ -1,16 +1,19 @@
 package dev.orrery.sim.workload;
 
+import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.history.ClientRecorder;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.node.Timer;
+import dev.orrery.sim.runtime.ConnectedProcess;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.ClientProcess;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.time.Durations;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +21,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The result of an operation that was open during a crash of the client stays unknown.
  */
-final class LoadGenerator implements Process, ClientProcess {
+final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
     private final ClientPace pace;
     private final ClientPlan plan;
     private final Workload workload;
     private final ClientRecorder recorder;
     private final Client client;
+    private final List<Driver.Connection> connections;
     private final ReadCache cache;
     private final Timer next;
     private final Clients clients;
@@ -48,6 +52,7 @@ final class LoadGenerator implements Process, ClientProcess {
     LoadGenerator(
             Host host,
             Client client,
+            List<Driver.Connection> connections,
             Workload workload,
             ClientPace pace,
             ClientPlan plan,
@@ -56,6 +61,7 @@ final class LoadGenerator implements Process, ClientProcess {
             long cacheNanos,
             @Nullable ConnectionPool pool) {
         this.client = client;
+        this.connections = connections;
         this.workload = workload;
         this.pace = pace;
         this.plan = plan;
@@ -115,12 +121,22 @@ final class LoadGenerator implements Process, ClientProcess {
 
     @Override
     public void receive(NodeId from, Message message) {
-        client.receive(from, message);
+        if (message instanceof ConnectionReset) {
+            connections.forEach(connection -> connection.closed(from));
+        } else {
+            client.receive(from, message);
+        }
+    }
+
+    @Override
+    public boolean isWaitingFor(NodeId server) {
+        return connections.stream().anyMatch(connection -> connection.isWaitingFor(server));
     }
 
     @Override
     public void refused(NodeId to, Message message) {
         client.refused(to, message);
+        connections.forEach(connection -> connection.closed(to));
     }
 
     @Override

@@ -6,18 +6,15 @@ import dev.orrery.algorithms.dynamo.client.ClientMessage.Put;
 import dev.orrery.algorithms.dynamo.client.ClientMessage.Unavailable;
 import dev.orrery.algorithms.dynamo.version.Siblings;
 import dev.orrery.algorithms.restart.RestartGuard;
+import dev.orrery.sim.driver.Call;
 import dev.orrery.sim.driver.Driver;
-import dev.orrery.sim.driver.DriverConfig.Hedging;
+import dev.orrery.sim.driver.Endpoints;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.node.Response;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,14 +36,10 @@ public final class DynamoClient implements Client {
 
     private final Host host;
     private final Driver driver;
-    private final Supplier<List<NodeId>> servers;
-    private final long patienceNanos;
-    private final long restNanos;
+    private final Endpoints servers;
     private final boolean readsFirst;
     private final boolean timesWrites;
     private final Map<String, Siblings> known = new TreeMap<>();
-    /** By server that timed out, the time until which others are preferred, by the node's clock in nanoseconds. */
-    private final Map<NodeId, Long> resting = new TreeMap<>();
 
     private long lastWrite;
     private long lastWallTime;
@@ -74,9 +67,7 @@ public final class DynamoClient implements Client {
             boolean timesWrites) {
         this.host = host;
         this.driver = driver;
-        this.servers = servers;
-        this.patienceNanos = driver.attemptTimeout(patienceNanos);
-        this.restNanos = restNanos;
+        this.servers = new Endpoints(host, driver, servers, patienceNanos, restNanos);
         this.readsFirst = readsFirst;
         this.timesWrites = timesWrites;
     }
@@ -118,25 +109,6 @@ public final class DynamoClient implements Client {
         }
     }
 
-    /**
-     * One of the servers that have not timed out lately, by default a random one; if all have, the one whose timeout is longest ago.
-     *
-     * @param asked the servers that already have the request
-     */
-    private NodeId anyServer(List<NodeId> asked) {
-        long now = host.clock().monotonic();
-        List<NodeId> all = servers.get();
-        List<NodeId> answering = all.stream()
-                .filter(server -> resting.getOrDefault(server, now) <= now)
-                .filter(server -> !asked.contains(server) && driver.isAvailable(server))
-                .toList();
-        if (answering.isEmpty()) {
-            return Collections.min(all, Comparator.comparing(server -> resting.getOrDefault(server, 0L)));
-        }
-        NodeId chosen = driver.choose(() -> answering);
-        return chosen == null ? host.random().pick(answering) : chosen;
-    }
-
     private Siblings knownOf(String key) {
         return known.getOrDefault(key, Siblings.UNKNOWN);
     }
@@ -146,145 +118,48 @@ public final class DynamoClient implements Client {
         return values.isEmpty() ? null : values.size() == 1 ? values.get(0) : values;
     }
 
-    /** A request that is repeated until it is answered or times out. */
-    private abstract class Request {
+    /** A read or a write, which the checks can observe. */
+    private abstract class Request extends Call {
         final String key;
-        private final long deadline;
         final Completion completion;
-        private boolean isOver;
-        /** The servers that have the request since it was last sent anew. */
-        private final List<NodeId> asked = new ArrayList<>();
 
         Request(String f, String key, @Nullable Object value, long deadline, Completion completion) {
+            super(servers, deadline, f.equals(READ));
             this.key = key;
-            this.deadline = deadline;
             this.completion = completion;
             before = latest;
             latest = new ClientOperation(
                     latest.number() + 1, f, key, value, knownOf(key).values(), ClientOperation.Outcome.OPEN, List.of());
         }
 
-        abstract Message message();
-
         abstract void done();
 
-        /** Called when too few replicas answered the server, or no server answered this client. */
-        abstract void unanswered(String why);
-
-        final void send() {
-            long left = deadline - host.clock().monotonic();
-            if (isOver) {
-                return;
-            }
-            if (left <= 0) {
-                fail("no server has taken it in time");
-                return;
-            }
-            asked.clear();
-            NodeId receiver = anyServer(asked);
-            if (driver.isAvailable(receiver)) {
-                Attempt attempt = new Attempt(this, receiver, false);
-                attempt.send(left);
-                hedge(attempt);
-            } else {
-                // Not at once, so that the client does not send its next request at the same time.
-                host.after(
-                        "circuit-open",
-                        Math.max(1, patienceNanos / 16),
-                        () -> fail("the circuit breakers of all servers are open"));
-            }
-        }
-
-        /** Sends a read to another server too if an attempt has no answer in time. */
-        private void hedge(Attempt attempt) {
-            Hedging hedging = driver.hedging();
-            if (hedging == null
-                    || !(this instanceof Reading)
-                    || asked.size()
-                            >= Math.min(hedging.maxAttempts(), servers.get().size())) {
-                return;
-            }
-            host.after("hedge", hedging.delayNanos(), () -> {
-                long left = deadline - host.clock().monotonic();
-                if (!isOver && attempt.isOpen && left > 0 && driver.refuseRetry() == null) {
-                    Attempt another = new Attempt(this, anyServer(asked), true);
-                    another.send(left);
-                    hedge(another);
-                }
-            });
-        }
-
-        final void fail(String why) {
-            isOver = true;
-            latest = latest.givenUp();
-            completion.fail(why);
-        }
-
-        final void retry() {
-            String refusal = driver.refuseRetry();
-            if (refusal != null) {
-                fail(refusal);
-                return;
-            }
-            host.after("ask-another", driver.backoff(Math.max(1, patienceNanos / 16)), this::send);
-        }
-
-        private void answered(Message answer) {
+        @Override
+        protected final boolean accept(Message answer) {
             if (answer instanceof Done done) {
-                isOver = true;
                 known.put(key, done.siblings());
                 latest = latest.answered(done.siblings().values());
                 done();
-            } else if (answer instanceof Unavailable unavailable) {
+            }
+            return answer instanceof Done;
+        }
+
+        @Override
+        protected final void rejected(Message answer) {
+            if (answer instanceof Unavailable unavailable) {
                 unanswered(unavailable.why());
             } else {
-                retry();
-            }
-        }
-    }
-
-    /** A request to one server. The answer to a hedge counts only if it is a success, since the first server may still answer. */
-    private final class Attempt implements Response {
-        private final Request request;
-        private final NodeId receiver;
-        private final boolean isHedge;
-        private boolean isOpen = true;
-
-        Attempt(Request request, NodeId receiver, boolean isHedge) {
-            this.request = request;
-            this.receiver = receiver;
-            this.isHedge = isHedge;
-        }
-
-        void send(long left) {
-            request.asked.add(receiver);
-            driver.sent(receiver);
-            host.request(receiver, request.message(), Math.min(left, patienceNanos), this);
-        }
-
-        @Override
-        public void answered(Message answer) {
-            isOpen = false;
-            driver.answered(receiver);
-            if (!request.isOver && (!isHedge || answer instanceof Done)) {
-                request.answered(answer);
+                retry("no server has taken it in time");
             }
         }
 
         @Override
-        public void failed(Failure failure) {
-            isOpen = false;
-            if (failure == Failure.TIMED_OUT) {
-                driver.timedOut(receiver);
-                resting.put(receiver, host.clock().monotonic() + restNanos);
-            }
-            if (request.isOver || isHedge) {
-                return;
-            }
-            if (failure == Failure.REFUSED) {
-                request.retry();
+        protected final void failed(String why, boolean isUnknown) {
+            latest = latest.givenUp();
+            if (isUnknown) {
+                completion.info(why);
             } else {
-                request.unanswered("no server answered in time");
+                completion.fail(why);
             }
         }
     }
@@ -298,18 +173,13 @@ public final class DynamoClient implements Client {
         }
 
         @Override
-        Message message() {
+        protected Message message() {
             return new Get(key);
         }
 
         @Override
         void done() {
             then.run();
-        }
-
-        @Override
-        void unanswered(String why) {
-            retry();
         }
     }
 
@@ -322,7 +192,7 @@ public final class DynamoClient implements Client {
         }
 
         @Override
-        Message message() {
+        protected Message message() {
             // Like the monotonic clock, the number increases over all incarnations of the client.
             long now = host.clock().monotonic();
             lastWrite = Math.max(lastWrite + 1, now);
@@ -334,12 +204,6 @@ public final class DynamoClient implements Client {
         @Override
         void done() {
             completion.ok(null);
-        }
-
-        @Override
-        void unanswered(String why) {
-            latest = latest.givenUp();
-            completion.info(why);
         }
     }
 }

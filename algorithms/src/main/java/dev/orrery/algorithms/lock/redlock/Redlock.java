@@ -15,7 +15,10 @@ import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The system {@code redlock}. */
@@ -155,10 +158,23 @@ public final class Redlock extends LockProvider {
         boolean durable = options.get(DURABLE);
         long restartDelay = options.get(DELAYED_RESTART) ? config.ttl() : 0;
         boolean monotonic = options.get(EXPIRY_CLOCK).equals(MONOTONIC);
+        List<Store> started = new ArrayList<>();
         return new LockAlgorithm() {
             @Override
             public Process server(Host host) {
-                return new Store(host, durable, restartDelay, monotonic, rules);
+                Store store = new Store(host, durable, restartDelay, monotonic, rules);
+                started.add(store);
+                return store;
+            }
+
+            @Override
+            public Map<String, String> safeguards() {
+                return options.isChosen(DELAYED_RESTART) || started.stream().noneMatch(store -> store.wasDelayed)
+                        ? Collections.emptyMap()
+                        : Collections.singletonMap(
+                                DELAYED_RESTART.name(),
+                                "'delayed-restart: true' kept a restarted store unavailable for one ttl, which Redis does not do:"
+                                        + " set it to false to test stores that serve immediately");
             }
 
             @Override

@@ -14,10 +14,10 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The servers, the resource and the clients of one run. */
@@ -86,12 +86,14 @@ final class LockCluster implements Cluster {
 
     @Override
     public Map<String, String> safeguards() {
-        return stoppedHolders == 0 || fencing
-                ? Collections.emptyMap()
-                : Collections.singletonMap(
-                        "checks-lease",
-                        "'checks-lease: true' stopped " + Counted.of(stoppedHolders, "holder")
-                                + " whose lease had expired: set it to false to test clients that write anyway");
+        Map<String, String> all = new TreeMap<>(algorithm.safeguards());
+        if (stoppedHolders > 0 && !fencing) {
+            all.put(
+                    "checks-lease",
+                    "'checks-lease: true' stopped " + Counted.of(stoppedHolders, "holder")
+                            + " whose lease had expired: set it to false to test clients that write anyway");
+        }
+        return all;
     }
 
     @Override

@@ -136,7 +136,9 @@ final class LockStallReason implements Observer, StallReason {
                 .mapToLong(term -> term.overlap(from, to))
                 .sum();
         boolean isLeaderless = hasLeaders && 2 * led <= to - from;
-        List<NodeId> recovering = mostly(RECOVERING, from, to);
+        // After a lost quorum, even a short recovery prolongs the outage.
+        List<NodeId> recovering =
+                mostly(RECOVERING, noQuorum == null ? from : Math.max(from, to - MIN_WAITING_NANOS), to);
         List<NodeId> unavailable = servers.stream()
                 .filter(server -> recovering.contains(server)
                         || !conditions.stopped(List.of(server), from, to).isEmpty())

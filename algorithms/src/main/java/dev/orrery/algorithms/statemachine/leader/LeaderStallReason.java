@@ -42,9 +42,9 @@ public final class LeaderStallReason implements StallReason {
         String stopped = leadership.conditions().stopped(List.of(period.leader), from, to);
         String cause = noQuorum;
         if (cause == null && !stopped.isEmpty()) {
-            cause = "it" + stopped.substring(period.leader.name().length());
+            cause = stopped;
         } else if (cause == null && leadership.conditions().isCutOff(period.leader, voters, quorum, from, to)) {
-            cause = "it was partitioned from the majority";
+            cause = period.leader + " was partitioned from the majority";
         }
         String facts = (cause == null ? "" : "; " + cause) + halted(to);
         return !facts.isEmpty() ? leader + facts : others.isEmpty() ? null : others;

@@ -53,7 +53,8 @@ final class RaftStallReasonTest {
         NodeId leader = run.leader();
         run.simulation.pause(leader);
         run.simulation.runUntil(2 * SECOND);
-        assertEquals(leader + " was the leader of term 1; it was paused from 1s on", reason(SECOND, 1_150 * MS));
+        assertEquals(
+                leader + " was the leader of term 1; " + leader + " was paused from 1s on", reason(SECOND, 1_150 * MS));
     }
 
     @Test
@@ -93,7 +94,9 @@ final class RaftStallReasonTest {
         run.servers.forEach(server -> run.simulation.kill(server, CrashPolicy.KEEP));
         run.simulation.runUntil(4 * SECOND);
         String reason = reason(SECOND, 1_050 * MS);
-        assertTrue(reason.matches(leader + " was the leader of term 1; it was partitioned from the majority"), reason);
+        assertTrue(
+                reason.matches(leader + " was the leader of term 1; " + leader + " was partitioned from the majority"),
+                reason);
     }
 
     /** The network fault of Cloudflare's outage of November 2020: a leader whose heartbeats still arrive, but no answers to them. */

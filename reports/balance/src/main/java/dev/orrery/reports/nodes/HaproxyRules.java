@@ -78,7 +78,10 @@ record HaproxyRules(ProxyRules rules) {
         if (options.containsKey("maxconn")) {
             rules.count(line, options.get("maxconn")).ifPresent(count -> flags.add("max-conns=" + count));
         }
-        Stream.of("minconn", "maxqueue", "slowstart", "observe", "fastinter", "downinter", "agent-check", "track")
+        if (options.containsKey("slowstart")) {
+            rules.time(line, options.get("slowstart"), "ms").ifPresent(time -> flags.add("slow-start=" + time));
+        }
+        Stream.of("minconn", "maxqueue", "observe", "fastinter", "downinter", "agent-check", "track")
                 .filter(options::containsKey)
                 .forEach(option -> rules.omit(line, option));
         rules.backends.add(new ProxyRules.Backend(server, flags));

@@ -37,8 +37,17 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
      * @param id the id in results and traces
      * @param necessary whether the run does not fail without it
      * @param without the missed thresholds, as measured in the run without it
+     * @param values their rounded values, with lower bounds marked
      */
-    public record Single(String id, boolean necessary, List<RunResult.Threshold> without) {}
+    public record Single(String id, boolean necessary, List<RunResult.Threshold> without, List<String> values) {
+        Single(int fault, boolean necessary, RunResult rerun) {
+            this(
+                    Ablation.id(fault),
+                    necessary,
+                    rerun.thresholds(),
+                    rerun.thresholds().stream().map(rerun.details()::valueOf).toList());
+        }
+    }
 
     /** The ids of two faults of which at least one is necessary. */
     public record Pair(String one, String other) {}
@@ -56,7 +65,7 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
         List<Single> singles = new ArrayList<>();
         for (int fault = 0; fault < all.size(); fault++) {
             RunResult rerun = without(executed, variations, fault, fault);
-            singles.add(new Single(id(fault), !variations.fails(rerun), rerun.thresholds()));
+            singles.add(new Single(fault, !variations.fails(rerun), rerun));
         }
         List<Pair> pairs = new ArrayList<>();
         boolean tryPairs = withPairs
@@ -81,10 +90,8 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
         List<Single> singles = new ArrayList<>();
         for (int fault = 0; fault < complete.faults().faults().size(); fault++) {
             boolean isNecessary = fault < faults.size() && faults.get(fault).necessary();
-            singles.add(new Single(
-                    id(fault),
-                    isNecessary,
-                    without(complete, variations, fault, fault).thresholds()));
+            RunResult rerun = without(complete, variations, fault, fault);
+            singles.add(new Single(fault, isNecessary, rerun));
         }
         return new Ablation(singles, pairs, pairsTried, deliveries);
     }

@@ -6,6 +6,7 @@ import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.Threshold.Part;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
@@ -17,8 +18,6 @@ import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
-import dev.orrery.sim.fault.PlannedFault;
-import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.fault.Trigger.Comparison;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
@@ -45,6 +44,7 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
     /** The maximum number of events in the reruns without pairs of faults, for a missed threshold. */
     private static final long MAX_REPEATED_EVENTS = 5_000_000;
 
+    private static final long MILLI = 1_000_000;
     private static final String FAULTS = "necessary faults";
 
     /** Checks the numbers. */
@@ -74,10 +74,10 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
             return Optional.of(violation(subject, run, whole, signature.get(), failed.get()));
         } else if (signature.isPresent()) {
 
-            return Optional.of(missedThresholds(subject, run, signature.get(), missed(subject, result)));
+            return Optional.of(missedThresholds(run, signature.get(), missed(subject, result)));
         }
         return halfOfTheWorst(result, run.origin())
-                .map(limit -> missedThresholds(subject, run, new Signature(limit.name(), ""), List.of(limit)))
+                .map(limit -> missedThresholds(run, new Signature(limit.name(), ""), List.of(limit)))
                 .or(() -> refusals(run, subject.scenario().system().provider().errors()));
     }
 
@@ -107,15 +107,22 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
                 new RunVariations(signature.check(), result.source().seed(), progress);
         boolean hasProgramFailed = LogExcerpt.explains(result);
         Scenario executed = hasProgramFailed ? run.executedScenario() : extended(run.executedScenario(), result);
-        Ablation ablation =
-                variations.within(FAULTS, () -> Ablation.of(withThresholds(executed, List.of()), variations, true));
+        Ablation ablation = variations.within(
+                FAULTS,
+                () -> Ablation.of(
+                        withThresholds(
+                                executed.withFaults(
+                                        withRemovableFaults(run, variations).faults()),
+                                List.of()),
+                        variations,
+                        true));
         List<Threshold> missed = missed(subject, whole.result());
         Ablation measured = ablation == null || missed.isEmpty()
                 ? null
                 : variations.within(
                         "thresholds without each fault",
                         () -> ablation.measuring(
-                                withThresholds(withRemovableFaults(subject.scenario(), whole), missed), variations));
+                                withThresholds(withRemovableFaults(whole, variations), missed), variations));
         SuspectLines suspects = subject.scenario().system().isExternal()
                 ? null
                 : variations.within("suspect lines", () -> SuspectLines.of(run, SystemCode.of(executed), variations));
@@ -144,16 +151,18 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
     }
 
     /** Explains missed thresholds by their values without each fault, and the first threshold by the requests that waited. */
-    private Explanation missedThresholds(
-            Subject subject, FinishedRun run, Signature signature, List<Threshold> missed) {
+    private Explanation missedThresholds(FinishedRun run, Signature signature, List<Threshold> limits) {
         RunResult result = run.result();
-        Scenario scenario = withThresholds(withRemovableFaults(subject.scenario(), run), missed);
+        List<Threshold> missed =
+                limits.stream().map(limit -> duringTheOutage(limit, run)).toList();
         RunVariations variations =
                 new RunVariations(missed.get(0).label(), result.source().seed(), progress);
         int faults = result.plan().steps().size();
         boolean quick =
                 faults < 2 || faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
-        Ablation ablation = variations.within(FAULTS, () -> Ablation.of(scenario, variations, quick));
+        Ablation ablation = variations.within(
+                FAULTS,
+                () -> Ablation.of(withThresholds(withRemovableFaults(run, variations), missed), variations, quick));
         return new Explanation(
                 signature,
                 result,
@@ -179,17 +188,40 @@ public record RunExplainer(int points, int tries, boolean thresholds, Progress p
         return scenario.withCriteria(scenario.checks(), scenario.goals(), limits);
     }
 
-    /** Returns a scenario with one entry per executed fault. It keeps the written faults if it can, so that a role still finds its node. */
-    private static Scenario withRemovableFaults(Scenario written, FinishedRun run) {
+    /**
+     * Returns a scenario with one entry per executed fault. It keeps the written roles, so that a fault still hits the leader if another node
+     * leads. A role that several nodes have is kept only if it selects the same node again.
+     */
+    private static Scenario withRemovableFaults(FinishedRun run, RunVariations variations) {
         Scenario executed = run.executedScenario();
-        boolean isSame = !written.hunt()
-                && written.faults().nemesis() == null
-                && timings(written).equals(timings(executed));
-        return isSame ? executed.withFaults(written.faults()) : executed;
+        for (boolean keepsAll : List.of(true, false)) {
+            Scenario written = run.executedWithRoles(role -> keepsAll || RoleRank.of(role) == RoleRank.FIRST);
+            if (written.faults().equals(executed.faults())
+                    || variations
+                            .run(
+                                    written,
+                                    RunOptions.LEAN.keepGoing(
+                                            run.result().source().keepGoing()))
+                            .executedScenario()
+                            .faults()
+                            .equals(executed.faults())) {
+                return written;
+            }
+        }
+        return executed;
     }
 
-    private static List<Timing> timings(Scenario scenario) {
-        return scenario.faults().faults().stream().map(PlannedFault::timing).toList();
+    /** Restricts a limit on outages to the outage that is explained. Otherwise, another long outage would hide its cause. */
+    private static Threshold duringTheOutage(Threshold limit, FinishedRun run) {
+        Outage outage = limit.measure() == Measure.UNAVAILABLE
+                ? ThresholdEvidence.of(limit, run, null).outage()
+                : null;
+        if (outage == null || !limit.isUpperLimit() || limit.holds(BigDecimal.valueOf(outage.length()))) {
+            return limit;
+        }
+        return limit.during(
+                Math.max(limit.part().from(), (outage.from() - run.origin()) / MILLI * MILLI),
+                Math.min(limit.part().until(), ((outage.to() - run.origin()) / MILLI + 1) * MILLI));
     }
 
     /** Returns a limit of half the longest outage at its time, or else of half the error rate if requests failed during a fault. */

@@ -35,6 +35,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
 
     private static final int MAX_EVENTS = 16;
 
+    private static final Pattern EXCLUSION = Pattern.compile("\\bserver-(down|up)\\b");
     private static final Pattern EMPTY_FIELD = Pattern.compile(",\"\\w+\":null");
 
     /** Keeps copies of the lists. */
@@ -186,7 +187,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                             .replaceAll("");
         }
 
-        /** Returns the faults, crashes and restarts in a period, the elections of leaders, and the faults that had begun before. */
+        /** Returns the faults, crashes and restarts in a period, the elections, the decisions of proxies, and the faults that had begun before. */
         private List<Event> events(long from, long to, List<String> active) {
             List<Event> events = new ArrayList<>();
             for (long event = trace.first(); event <= trace.last() && trace.time(event) <= to; event++) {
@@ -205,6 +206,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                     yield trace.isRole(event)
                             && RoleRank.of(words.substring(words.lastIndexOf(' ') + 1)) == RoleRank.FIRST;
                 }
+                case NOTE -> EXCLUSION.matcher(trace.words(event)).find();
                 default -> false;
             };
         }

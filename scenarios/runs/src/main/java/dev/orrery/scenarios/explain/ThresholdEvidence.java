@@ -30,7 +30,13 @@ final class ThresholdEvidence {
         boolean isAboutOutages = threshold.measure() == Measure.UNAVAILABLE || requests.isEmpty();
         long from = isAboutOutages ? ledger.from() : requests.get(0).dueAt();
         long until = isAboutOutages ? ledger.until() : requests.get(0).endedAt();
-        ToLongFunction<Outage> overlap = outage -> Math.min(outage.to(), until) - Math.max(outage.from(), from);
+        List<Request> missed =
+                threshold.measure().isShare() ? ledger.only(Request::missed).due() : List.of();
+        ToLongFunction<Outage> overlap = outage -> missed.isEmpty()
+                ? Math.min(outage.to(), until) - Math.max(outage.from(), from)
+                : missed.stream()
+                        .filter(request -> request.dueAt() < outage.to() && request.endedAt() > outage.from())
+                        .count();
         return (part.zone().isEmpty() ? run.result().outages().stream() : ZoneOutages.in(run.result(), part.zone()))
                 .filter(outage -> threshold.f().equals(Threshold.ALL_OPERATIONS) && overlap.applyAsLong(outage) > 0)
                 .max(Comparator.comparingLong(overlap))

@@ -40,19 +40,33 @@ public record AttemptFigures(
      * @param endedAt the end of the run in virtual nanoseconds
      */
     public static AttemptFigures of(History history, RetryLog log, long endedAt) {
+        return of(history, log, 0, endedAt);
+    }
+
+    /** Counts the attempts of the operations that were due after a warm-up, in virtual nanoseconds. */
+    @API(status = API.Status.INTERNAL)
+    public static AttemptFigures of(History history, RetryLog log, long warmUp, long endedAt) {
         long window = endedAt / WINDOWS + 1;
         List<Long> first = new ArrayList<>(Collections.nCopies(WINDOWS, 0L));
         List<Long> retried = new ArrayList<>(first);
         for (Operation operation : history.operations()) {
-            count(first, operation.invokedAt() / window);
+            if (operation.intendedAt() >= warmUp) {
+                count(first, operation.invokedAt() / window);
+            }
         }
         long[] attempts = new long[history.size()];
         long most = history.size() == 0 ? 0 : 1;
         for (int retry = 0; retry < log.size(); retry++) {
-            count(retried, log.at(retry) / window);
-            most = Math.max(most, 1 + ++attempts[log.operation(retry)]);
+            if (history.get(log.operation(retry)).intendedAt() >= warmUp) {
+                count(retried, log.at(retry) / window);
+                most = Math.max(most, 1 + ++attempts[log.operation(retry)]);
+            }
         }
-        return new AttemptFigures(history.size(), log.size(), most, window, first, retried);
+        return new AttemptFigures(sum(first), sum(retried), most, window, first, retried);
+    }
+
+    private static long sum(List<Long> windows) {
+        return windows.stream().reduce(0L, Long::sum);
     }
 
     private static void count(List<Long> windows, long window) {

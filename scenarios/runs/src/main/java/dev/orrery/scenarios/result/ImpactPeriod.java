@@ -7,12 +7,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests and outages during overlapping faults and the recovery from them, or at all other times. Times are in virtual nanoseconds.
+ * The requests and outages during a fault and the recovery from it, or at all other times. Times are in virtual nanoseconds.
  *
- * @param faults the IDs of the faults; empty for the time without a fault
+ * @param faults the IDs of the faults, several if their effects cannot be separated; empty for the time without a fault
  * @param kinds the distinct kinds of these faults
+ * @param during the kinds of the earlier faults that were still active
  * @param label a short description, such as {@code partition n1 (leader)}; empty in a sweep
  * @param until the end of the last fault; null if it did not end
+ * @param countedUntil the time before which its requests were due, or {@link #END}; null without a fault, and before 0.6.0
  * @param effective false for a fault without effect, which has no requests
  * @param p99 null if no request has a latency
  * @param outage the longest outage; null if there was none
@@ -23,9 +25,11 @@ import org.jspecify.annotations.Nullable;
 public record ImpactPeriod(
         List<String> faults,
         List<String> kinds,
+        List<String> during,
         String label,
         long from,
         @Nullable Long until,
+        @Nullable Long countedUntil,
         boolean effective,
         RequestCounts requests,
         @Nullable Measured p99,
@@ -34,14 +38,20 @@ public record ImpactPeriod(
         Map<String, RequestCounts> parts,
         Map<String, Measured> zoneOutages) {
 
+    /** The end of the run. */
+    public static final long END = -1;
+
     /** Returns the number of requests that did not succeed in time. */
     public long missed() {
         return requests.decided() - requests.ok();
     }
 
-    /** Returns the time and the faults, such as {@code 5s..9s partition n1 (leader)}. */
+    /** Returns the counted time and the faults, such as {@code 5s..9s partition n1 (leader)}. */
     public String title() {
-        String end = until == null ? "..end" : until == from ? "" : ".." + Durations.brief(until);
+        Long last = countedUntil == null || !effective ? until : countedUntil;
+        String end = last == null || last == END
+                ? "..end"
+                : Durations.brief(last).equals(Durations.brief(from)) ? "" : ".." + Durations.brief(last);
         return faults.isEmpty() ? label : Durations.brief(from) + end + " " + label;
     }
 }

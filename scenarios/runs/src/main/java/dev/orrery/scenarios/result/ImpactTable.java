@@ -2,6 +2,7 @@ package dev.orrery.scenarios.result;
 
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.Threshold;
+import dev.orrery.sim.request.RequestCounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,12 +35,21 @@ public record ImpactTable(
                 .toList();
     }
 
-    /** Returns whether a period had failed or slow requests, an outage, or a p99 more than a tenth above the p99 without a fault. */
+    /** Returns whether a period had more failed requests, slow requests, an outage, or a p99 more than a tenth above the p99 without a fault. */
     public boolean isNoticeable(ImpactPeriod period) {
-        return period.missed() > 0
+        return missesClearlyMore(period.requests(), periods.get(0).requests())
                 || nanos(period.recoveredAfter()) > 0
                 || period.outage() != null
                 || 10 * nanos(period.p99()) > 11 * nanos(periods.get(0).p99());
+    }
+
+    /** Returns whether the odds of a missed request are more than twice the usual odds, and three standard deviations above them. */
+    public static boolean missesClearlyMore(RequestCounts requests, RequestCounts usual) {
+        double missed = requests.decided() - requests.ok();
+        double usualShare = (usual.decided() - usual.ok()) / (double) Math.max(1, usual.decided());
+        double expected = usualShare * requests.decided();
+        return missed * (1 - usualShare) > 2 * usualShare * requests.ok()
+                && missed > expected + 3 * Math.sqrt(expected * (1 - usualShare));
     }
 
     /** Returns a latency percentile of an operation, marked as a lower bound if it depends on a request that was cut short. */

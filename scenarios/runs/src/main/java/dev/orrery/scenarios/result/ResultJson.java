@@ -211,9 +211,11 @@ public final class ResultJson {
         return new ImpactPeriod(
                 keys.key("faults", ImpactPeriod::faults, TEXTS),
                 keys.key("kinds", ImpactPeriod::kinds, TEXTS),
+                keys.key("during", ImpactPeriod::during, TEXTS, List.of()),
                 keys.key("label", ImpactPeriod::label, TEXT),
                 keys.key("from", ImpactPeriod::from, NUMBER),
                 keys.nullable("until", ImpactPeriod::until, NUMBER),
+                keys.nullable("countedUntil", ImpactPeriod::countedUntil, NUMBER),
                 keys.key("effective", ImpactPeriod::effective, FLAG),
                 keys.key("requests", ImpactPeriod::requests, REQUEST_COUNTS),
                 keys.nullable("p99", ImpactPeriod::p99, time),

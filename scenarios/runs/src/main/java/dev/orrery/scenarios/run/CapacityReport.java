@@ -7,7 +7,6 @@ import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuUsage;
-import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
@@ -15,6 +14,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.schedule.Schedule;
+import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
@@ -87,9 +88,15 @@ final class CapacityReport {
                 .forEach(key -> keys.put(key.getKey(), key.getValue()));
     }
 
-    CapacityFigures figures(RequestLedger ledger, List<BackendLoad> backends) {
+    CapacityFigures figures(RequestLedger ledger, Cluster cluster) {
+        List<String> remarks = new ArrayList<>(warmUpRemark(ledger));
+        Optional.ofNullable(cluster.lateReturns()).ifPresent(remarks::add);
         return new CapacityFigures(
-                remark(), warmUpRemark(ledger), servers.stream().map(this::load).toList(), hotKeys(), backends);
+                remark(),
+                remarks,
+                servers.stream().map(this::load).toList(),
+                hotKeys(),
+                cluster.backends(scenario.warmUp()));
     }
 
     /** Reports the requests of the warm-up that did not succeed in time, because no metric includes them. */
@@ -156,7 +163,7 @@ final class CapacityReport {
         CpuUsage usage = server.usage();
         long full = 0;
         for (int i = 0; i < usage.windows(); i++) {
-            full += usage.longestQueue(i) > 0 && busyPercent(usage, i) >= FULL_PERCENT ? usage.windowNanos() : 0;
+            full += usage.longestQueue(i) > 1 && busyPercent(usage, i) >= FULL_PERCENT ? usage.windowNanos() : 0;
         }
         return usage.lostMessages() > 0 || 100 * full >= OVERLOADED_PERCENT * simulation.now();
     }

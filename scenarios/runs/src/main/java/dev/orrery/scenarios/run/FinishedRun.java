@@ -13,7 +13,10 @@ import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.network.Delivery;
@@ -23,6 +26,7 @@ import dev.orrery.sim.system.Option;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.trace.TraceHeader;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,6 +75,26 @@ public final class FinishedRun {
      */
     public Scenario executedScenario() {
         return FaultReport.executed(scenario, result.source().seed(), faults.executedPlan());
+    }
+
+    /** Returns the {@link #executedScenario}, in which the faults that targeted a matching role target that role again. */
+    @API(status = API.Status.INTERNAL)
+    public Scenario executedWithRoles(Predicate<String> kept) {
+        Scenario executed = executedScenario();
+        List<PlannedFault> steps = new ArrayList<>(executed.faults().faults());
+        List<Fault> written = faults.written();
+        for (int i = 0; i < steps.size(); i++) {
+            String role = written.get(i).target().role();
+            if (role != null && kept.test(role)) {
+                steps.set(
+                        i,
+                        new PlannedFault(
+                                written.get(i),
+                                steps.get(i).timing(),
+                                steps.get(i).length()));
+            }
+        }
+        return executed.withFaults(new FaultPlan(steps, null, executed.faults().heal()));
     }
 
     /** Returns the names of the system's options that differ from their defaults. */
@@ -187,7 +211,7 @@ public final class FinishedRun {
 
     /** Measures the load on the servers. The result includes this load only if {@link RunOptions#reports} is enabled. */
     public CapacityFigures capacity() {
-        return new CapacityReport(scenario, simulation).figures(RequestLedger.of(List.of(), 0), backends());
+        return new CapacityReport(scenario, simulation).figures(RequestLedger.of(List.of(), 0), setup.cluster());
     }
 
     /** Measures the requests to each server of a load balancer after the warm-up; empty for other systems. */

@@ -3,12 +3,18 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
+import dev.orrery.sim.collection.Bisection;
+import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.RetryLog;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The outages of a run that its users would notice, with the recorded facts around them. */
@@ -35,9 +41,45 @@ record NoticeableOutages(RequestMetrics requests, RunSetup setup) {
                 outage.to(),
                 "",
                 active,
-                reason == null ? "" : reason,
+                Stream.of(reason, failover(outage)).filter(Objects::nonNull).collect(Collectors.joining("; ")),
                 end(outage, turn),
                 longest(outage));
+    }
+
+    /** Splits an outage at its last election, and at the first request to the winner; null if it did not include both. */
+    private @Nullable String failover(Outages.Outage outage) {
+        return setup.reports().firstRequests.entrySet().stream()
+                .filter(first ->
+                        outage.answered() && first.getKey().at() > outage.from() && first.getValue() <= outage.to())
+                .max(Comparator.comparingLong(first -> first.getKey().at()))
+                .map(first -> {
+                    long wait = first.getValue() - first.getKey().at();
+                    String settings = awaitedSettings(outage.from(), first.getValue());
+                    return "a new " + first.getKey().role() + " took "
+                            + Durations.brief(first.getKey().at() - outage.from()) + ", and clients "
+                            + (settings == null || 10 * wait < outage.length()
+                                    ? "tried it " + Durations.brief(wait) + " later"
+                                    : "waited a further " + Durations.brief(wait) + " for " + settings);
+                })
+                .orElse(null);
+    }
+
+    /** Names the settings that made clients try another server during a period; null if they neither retried nor timed out. */
+    private @Nullable String awaitedSettings(long from, long until) {
+        RetryLog retries = setup.retries();
+        int next = Bisection.first(retries.size(), retry -> retries.at(retry) > from);
+        if (next == retries.size() || retries.at(next) > until) {
+            return requests.waiting().stream()
+                            .anyMatch(request ->
+                                    request.timedOut() && request.endedAt() > from && request.endedAt() <= until)
+                    ? "'workload.timeout'"
+                    : null;
+        }
+        DriverConfig driver = setup.scenario.workload().driver();
+        return (driver.attemptTimeoutNanos() > 0 ? "'attempt-timeout'" : "'client-retry'")
+                + (driver.retry().initialBackoffNanos() > 0 ? " and the backoff" : "")
+                + (driver.circuitBreaker() == null ? "" : " and the circuit breaker")
+                + (driver.keepaliveNanos() > 0 ? " and 'keepalive-timeout'" : "");
     }
 
     private String end(Outages.Outage outage, @Nullable Turn turn) {

@@ -75,10 +75,10 @@ final class ReportFigures {
         unrecovered = setup.waiting().unrecovered(requests.waiting(), 0);
         impact = new FaultImpact(setup, requests).table();
         zones = ClientsByZone.of(setup, requests);
-        attempts = AttemptFigures.of(history, setup.retries(), end);
+        attempts = AttemptFigures.of(history, setup.retries(), scenario.warmUp(), end);
         messages = messages(simulation);
         metrics = MetricFigures.of(simulation.metrics(), end);
-        capacity = load.figures(requests.ledger(), setup.cluster().backends(scenario.warmUp()));
+        capacity = load.figures(requests.ledger(), setup.cluster());
         ring = setup.cluster().ring(history);
     }
 

@@ -4,6 +4,7 @@ import dev.orrery.scenarios.result.Lane;
 import dev.orrery.scenarios.result.NodeReports;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.NodeReports.StateChange;
+import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.metrics.Gauge;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Records the roles and states that nodes report, up to a maximum, and notices when something was left out. */
@@ -24,6 +26,11 @@ final class ReportKeeper implements Observer {
     static final int MAX_SERIES = 2_000;
 
     final List<RoleChange> roles = new ArrayList<>();
+
+    /** By the election of a leader, the time of the first request that a client then sent to it. */
+    final Map<RoleChange, Long> firstRequests = new LinkedHashMap<>();
+
+    private final Map<NodeId, RoleChange> unaskedLeaders = new TreeMap<>();
     private final Map<Watched, StateSeries> series = new LinkedHashMap<>();
     private long rolesLeftOut;
     private boolean seriesLeftOut;
@@ -49,8 +56,13 @@ final class ReportKeeper implements Observer {
     @Override
     public void role(NodeId node, String role, long at) {
 
+        unaskedLeaders.remove(node);
         if (roles.size() < MAX_ROLE_CHANGES) {
-            roles.add(new RoleChange(at, node.name(), role));
+            RoleChange change = new RoleChange(at, node.name(), role);
+            roles.add(change);
+            if (RoleRank.of(role) == RoleRank.FIRST) {
+                unaskedLeaders.put(node, change);
+            }
         } else {
             rolesLeftOut++;
         }
@@ -69,6 +81,13 @@ final class ReportKeeper implements Observer {
             series.put(watched, known);
         }
         known.add(value, at);
+    }
+
+    void requestSent(NodeId server) {
+        RoleChange election = unaskedLeaders.remove(server);
+        if (election != null && simulation != null) {
+            firstRequests.put(election, simulation.now());
+        }
     }
 
     NodeReports reports() {

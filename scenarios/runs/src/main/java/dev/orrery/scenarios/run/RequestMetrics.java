@@ -115,8 +115,36 @@ public final class RequestMetrics {
     private List<Outages.Outage> gaps() {
         if (gaps == null) {
             gaps = Outages.between(waiting(), ledger.from(), ledger.until());
+            addFailingWork(gaps);
         }
         return gaps;
+    }
+
+    /** A lock is also unavailable while its holders' work fails, although they acquire it. That joins the gaps between these acquisitions. */
+    private void addFailingWork(List<Outages.Outage> all) {
+        List<Request> work = waiting().stream()
+                .filter(request -> request.workNanos() > 0 && lockStep(request.name()) != LockStep.ACQUIRE)
+                .toList();
+        TreeSet<Long> failures = work.stream()
+                .filter(Request::missed)
+                .map(Request::endedAt)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (Outages.Outage gap : Outages.between(work, ledger.from(), ledger.until())) {
+            if (failures.subSet(gap.from(), false, gap.to(), true).isEmpty()) {
+                continue;
+            }
+            List<Outages.Outage> parts = all.subList(
+                    Bisection.first(all.size(), index -> all.get(index).to() > gap.from()),
+                    Bisection.first(all.size(), index -> all.get(index).from() >= gap.to()));
+            if (!parts.isEmpty() && gap.length() > Outages.longest(parts) + Outages.MIN_NANOS) {
+                Outages.Outage joined = new Outages.Outage(
+                        Math.min(gap.from(), parts.get(0).from()),
+                        Math.max(gap.to(), parts.get(parts.size() - 1).to()),
+                        gap.answered());
+                parts.clear();
+                parts.add(joined);
+            }
+        }
     }
 
     /** Returns the outages that users notice: those that are unusually long or last a second. A startup must last a second. */
@@ -140,25 +168,9 @@ public final class RequestMetrics {
                 .orElse(false);
     }
 
-    /** Returns the longest outage in nanoseconds. A lock is also unavailable while its holders' work keeps failing. */
+    /** Returns the longest outage in nanoseconds. */
     public long longestOutage() {
-        List<Request> requests = waiting();
-        long longest = Outages.longest(gaps());
-        List<Request> work = requests.stream()
-                .filter(request -> request.workNanos() > 0 && lockStep(request.name()) != LockStep.ACQUIRE)
-                .toList();
-        for (Outages.Outage gap : Outages.between(work, ledger.from(), ledger.until())) {
-            if (gap.length() > longest
-                    && work.stream()
-                                    .filter(request -> request.missed()
-                                            && request.endedAt() > gap.from()
-                                            && request.endedAt() <= gap.to())
-                                    .count()
-                            >= WaitingRequests.MIN_IN_VAIN) {
-                longest = gap.length();
-            }
-        }
-        return longest;
+        return Outages.longest(gaps());
     }
 
     /**

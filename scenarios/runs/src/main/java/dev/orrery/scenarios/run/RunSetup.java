@@ -213,6 +213,7 @@ final class RunSetup {
                         List.of(threshold.part().from(), threshold.part().until())));
         ledger = () -> asking.ledger(workload, scenario.workload().mix(), bounds);
         retries = asking.retries();
+        asking.onSend(reports::requestSent);
         witness = options.blind() ? Witness.NONE : asking.witness();
         asking.ids().forEach(faults::client);
         asking.ids().forEach(this::includeInNemesis);

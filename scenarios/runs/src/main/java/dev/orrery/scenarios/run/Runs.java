@@ -21,6 +21,7 @@ import dev.orrery.scenarios.result.RunResult.Source;
 import dev.orrery.scenarios.result.RunResult.SystemFacts;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.RunResult.Versions;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Witness;
@@ -166,12 +167,17 @@ public final class Runs {
                         .anyMatch(threshold -> threshold.measure().isBalance());
         LoadBalance balance = needsBalance ? setup.cluster().balance() : null;
         List<Threshold> thresholds = new ArrayList<>();
+        List<FaultWarning> warnings = new ArrayList<>();
         List<String> lowerBounds = new ArrayList<>();
         if (end == RunEnd.REACHED) {
             RunMetrics metrics = new RunMetrics(setup, requests, setup.notes(), balance, lock);
             scenario.thresholds().forEach(limit -> {
                 Optional<Measured> value = metrics.measured(Metric.of(limit));
-                thresholds.add(new ThresholdCheck(limit, metrics).result(value.orElse(null)));
+                Threshold result = new ThresholdCheck(limit, metrics).result(value.orElse(null));
+                thresholds.add(result);
+                if (result.verdict() == Verdict.FAIL && warnings.isEmpty()) {
+                    SettingWarnings.startup(limit, metrics, requests).ifPresent(warnings::add);
+                }
                 value.filter(Measured::atLeast).ifPresent(bound -> lowerBounds.add(limit.label()));
             });
         } else if (!scenario.thresholds().isEmpty()) {
@@ -179,7 +185,6 @@ public final class Runs {
         }
         String expected = scenario.expectedFailure().orElse(RunOutcome.PASS);
         RunOutcome outcome = kind.outcome(checks, thresholds, expected, verdicts.interrupted());
-        List<FaultWarning> warnings = new ArrayList<>();
         // A hunt draws its faults and clients at random, so the scenario's author has nothing to fix.
         if (!subject.scenario().hunt()) {
             warnings.addAll(SettingWarnings.of(scenario, setup, requests, outcome.verdict()));

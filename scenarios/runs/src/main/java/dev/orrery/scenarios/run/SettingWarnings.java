@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.WorkloadSpec;
@@ -63,6 +64,31 @@ final class SettingWarnings {
                     .forEach((option, what) -> warnings.add(FaultWarning.ofSetting("system.options." + option, what)));
         }
         return warnings;
+    }
+
+    /** Warns if a missed limit would be met without the requests that were due before the first leader served any. */
+    static Optional<FaultWarning> startup(Threshold missed, RunMetrics run, RequestMetrics requests) {
+        long servedAt = requests.ledger().all().stream()
+                .filter(Request::succeeded)
+                .mapToLong(Request::endedAt)
+                .reduce(Long.MAX_VALUE, Math::min);
+        boolean isStartup = missed.measure().needsRequests()
+                && !run.scenario.system().hasServices()
+                && run.scenario.system().provider().roles().contains("leader")
+                && servedAt > run.from(Metric.of(missed))
+                && servedAt < run.until(Metric.of(missed))
+                && requests.faults().stream().allMatch(fault -> fault.at() > servedAt);
+        if (!isStartup) {
+            return Optional.empty();
+        }
+        Threshold later = missed.during(servedAt, missed.part().until());
+        return run.measured(Metric.of(later))
+                .filter(value -> new ThresholdCheck(later, run).result(value).verdict() == Verdict.PASS)
+                .map(value -> FaultWarning.ofSetting(
+                        "warm-up",
+                        missed.label()
+                                + " missed its limit only because of requests before the first leader responded at "
+                                + Durations.brief(servedAt) + ": to exclude them, set a longer 'warm-up'"));
     }
 
     /** Warns if busy clients delayed more than 1% of the requests, which can move the p99, or any request for its whole timeout. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitingRequests {
     /** The number of critical sections that must fail in a row to make a lock unavailable. */
-    static final int MIN_IN_VAIN = 3;
+    private static final int MIN_IN_VAIN = 3;
 
     /** By client, the times at which it failed while it held a lock, in virtual nanoseconds. */
     private final Map<String, NavigableSet<Long>> failedHolders = new TreeMap<>();

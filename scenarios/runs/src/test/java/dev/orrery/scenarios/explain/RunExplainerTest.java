@@ -47,10 +47,10 @@ final class RunExplainerTest {
         Ablation ablation = ablation(Brittle.text("all-of-it"));
         assertEquals(
                 List.of(
-                        new Single("f1", false, List.of()),
-                        new Single("f2", true, List.of()),
-                        new Single("f3", false, List.of()),
-                        new Single("f4", true, List.of())),
+                        new Single("f1", false, List.of(), List.of()),
+                        new Single("f2", true, List.of(), List.of()),
+                        new Single("f3", false, List.of(), List.of()),
+                        new Single("f4", true, List.of(), List.of())),
                 ablation.faults());
         assertEquals(List.of(), ablation.pairs());
     }
@@ -71,9 +71,9 @@ final class RunExplainerTest {
                         """);
         assertEquals(
                 List.of(
-                        new Single("f1", false, List.of()),
-                        new Single("f2", true, List.of()),
-                        new Single("f3", false, List.of())),
+                        new Single("f1", false, List.of(), List.of()),
+                        new Single("f2", true, List.of(), List.of()),
+                        new Single("f3", false, List.of(), List.of())),
                 ablation.faults());
         assertEquals(List.of(new Pair("f1", "f3")), ablation.pairs());
     }

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the impact table, with seed 1 unless the scenario is generated. */
 final class FaultImpactTest {
@@ -58,6 +60,22 @@ final class FaultImpactTest {
                 faults: [{pause: n1, at: 2s, for: 1s}]
                 """);
         assertEquals(new Measured(0, false), result.impact().worstFirst().get(0).recoveredAfter());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3, 5, 15})
+    void deadResourceIsOneOutageInTheTableAndForALimit(int seconds) throws IOException {
+        FinishedRun run = run("""
+                system: {name: redlock, options: {ttl: 2s}}
+                duration: 25s
+                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
+                faults: [{kill: resource, at: 2s, for: %ds}]
+                """.formatted(seconds), 1);
+
+        assertEquals(seconds, run.requests().longestOutage() / 1e9, 0.6);
+        assertEquals(
+                run.requests().longestOutage(),
+                nanos(run.impact().worstFirst().get(0).outage(), 0));
     }
 
     @Test
@@ -138,11 +156,11 @@ final class FaultImpactTest {
     }
 
     @Test
-    void overlappingFaultsKeepTheirTargets() throws IOException {
+    void faultsWithinASecondShareARow() throws IOException {
         RunResult result = run("""
                 system: dynamo-kv
                 workload: {name: mv-register, rate: 20/s}
-                faults: [{pause: n1, at: 1s, for: 2s}, {kill: n2, at: 2s, for: 2s}, {pause: n3, at: 3s, for: 1s}]
+                faults: [{pause: n1, at: 1s, for: 2s}, {kill: n2, at: 1200ms}, {pause: n3, at: 1400ms, for: 1s}]
                 """);
         assertEquals(
                 "2x pause n1, n3 + kill n2", result.impact().worstFirst().get(0).label());
@@ -258,7 +276,8 @@ final class FaultImpactTest {
                     .toList();
             List<ImpactPeriod> periods = run.result().impact().periods();
             assertEquals(
-                    new ImpactOracle(history.toString(), idle, timeout * MILLI, 1000 * MILLI, 12_000 * MILLI).rows(),
+                    new ImpactOracle(history.toString(), idle, timeout * MILLI, 1000 * MILLI, 12_000 * MILLI)
+                            .rows(text.contains("loss: 1%")),
                     periods.stream()
                             .filter(ImpactPeriod::effective)
                             .map(period -> List.of(

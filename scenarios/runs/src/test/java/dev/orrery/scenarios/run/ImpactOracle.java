@@ -29,6 +29,7 @@ final class ImpactOracle {
     private record Span(long from, long to) {}
 
     private final List<Call> calls = new ArrayList<>();
+    private final List<Call> noise = new ArrayList<>();
     private final List<Span> faults = new ArrayList<>();
     private final long timeout;
     private final long warmUp;
@@ -82,64 +83,152 @@ final class ImpactOracle {
     }
 
     /** Returns each period's start, successes, decided requests, p99, outage and recovery (-1 if unknown). The time without a fault is first. */
-    List<List<Long>> rows() {
-        List<Span> periods = new ArrayList<>();
-        for (Span fault : faults) {
-            Span last = periods.isEmpty() || periods.get(periods.size() - 1).to <= fault.from
-                    ? fault
-                    : periods.remove(periods.size() - 1);
-            periods.add(new Span(last.from, Math.max(last.to, fault.to)));
-        }
-        long first = periods.isEmpty() ? 0 : periods.get(0).from;
-        List<Call> before = select(calls, call -> call.from >= first / 2 && call.to < first);
-        slowBefore = before.size() < 10
-                ? NEVER
-                : Math.max(SECOND / 10, 10 * percentile(select(before, Call::succeeded), 50));
-        boolean isKnown = before.stream().noneMatch(this::isHurt);
-        List<Call> left = new ArrayList<>(calls);
+    List<List<Long>> rows(boolean losesMessages) {
         List<Span> outages = outages();
+        findNoise(losesMessages);
+        List<Span> periods = periods(outages);
+        List<Call> left = new ArrayList<>(calls);
+        List<Span> taken = new ArrayList<>();
         List<List<Long>> rows = new ArrayList<>();
-        for (int i = 0; i < periods.size(); i++) {
+        for (int i = periods.size() - 1; i >= 0; i--) {
             Span period = periods.get(i);
-            long next = i + 1 < periods.size() ? periods.get(i + 1).from : NEVER;
-            List<Call> candidates = select(left, call -> call.to >= period.from && call.from < next);
-            long reach = isKnown ? reach(candidates, period.to, next) : period.to;
+            boolean isKnown = isKnown(periods, i);
+            long next = taken.stream()
+                    .filter(later -> calls.stream()
+                            .anyMatch(call -> call.from >= Math.max(period.to, later.from) && call.from < later.to))
+                    .mapToLong(later -> Math.max(later.from, period.to))
+                    .reduce(NEVER, Math::min);
+            List<Call> inFlight = inFlight(i == 0 ? 0 : periods.get(i - 1).from, period.from);
+            List<Call> candidates =
+                    select(left, call -> inFlight.contains(call) || (call.from >= period.from && call.from < next));
+            long reach = isKnown ? reach(candidates, period.from, period.to, next) : period.to;
             List<Call> own = select(candidates, call -> call.from < reach);
             long hurtUntil = Math.min(
                     next,
                     select(own, call -> isKnown && isHurt(call)).stream()
                             .mapToLong(Call::to)
                             .reduce(period.from, Math::max));
-            List<Span> gaps = select(outages, gap -> gap.to > period.from && gap.from < Math.max(reach, hurtUntil));
+            List<Span> earlier = periods.subList(0, i);
+            List<Span> gaps = select(
+                    outages,
+                    gap -> gap.to > period.from
+                            && gap.from < Math.max(reach, hurtUntil)
+                            && !(isUnderWay(gap, period.from)
+                                    && earlier.stream().anyMatch(other -> other.to > gap.from)));
             long recovered = gaps.stream().mapToLong(Span::to).reduce(hurtUntil, Math::max);
             boolean wasSeen = own.stream().anyMatch(this::isHurt)
                     || candidates.stream().anyMatch(call -> call.succeeded && call.from >= period.from);
-            rows.add(row(period.from, own, gaps, isKnown && wasSeen ? recovered - period.from : -1));
+            rows.add(0, row(period.from, own, gaps, isKnown && wasSeen ? recovered - period.from : -1));
             left.removeAll(own);
             outages.removeAll(gaps);
+            taken.add(new Span(period.from, reach));
         }
         rows.add(0, row(0, left, outages, -1));
         return rows;
     }
 
-    private long reach(List<Call> candidates, long reach, long next) {
+    private List<Span> periods(List<Span> outages) {
+        List<Span> periods = new ArrayList<>();
+        for (Span fault : faults) {
+            Span last = periods.isEmpty() ? new Span(-1, -1) : periods.get(periods.size() - 1);
+            if ((fault.from < last.to && (fault.from < last.from + SECOND || staysHurt(fault.from)))
+                    || outages.stream().anyMatch(gap -> gap.from < last.to && isUnderWay(gap, fault.from))) {
+                periods.set(periods.size() - 1, new Span(last.from, Math.max(last.to, fault.to)));
+            } else {
+                periods.add(fault);
+            }
+        }
+        return periods;
+    }
+
+    private boolean isUnderWay(Span gap, long time) {
+        return time < gap.to && time - gap.from >= Math.min(slow, SECOND);
+    }
+
+    private void findNoise(boolean losesMessages) {
+        long first = faults.isEmpty() ? 0 : faults.get(0).from;
+        List<Call> before = select(calls, call -> call.from >= first / 2 && call.to < first);
+        slowBefore = before.size() < 10
+                ? NEVER
+                : Math.max(SECOND / 10, 10 * percentile(select(before, Call::succeeded), 50));
+        List<Call> single = select(select(calls, this::isHurt), call -> {
+            int index = calls.indexOf(call);
+            return select(calls.subList(Math.max(0, index - 10), Math.min(calls.size(), index + 11)), this::isHurt)
+                            .size()
+                    == 1;
+        });
+        if (losesMessages
+                || single.stream()
+                        .anyMatch(call -> call.from >= first / 2
+                                && faults.stream()
+                                        .allMatch(fault -> call.to < fault.from
+                                                || call.from - SECOND
+                                                        >= (instants.contains(fault.from) ? fault.from : fault.to)))) {
+            noise.addAll(single);
+        }
+    }
+
+    private boolean isKnown(List<Span> periods, int index) {
+        for (int i = index;
+                i > 0 && hurtIn((periods.get(i - 1).from + periods.get(i).from) / 2, periods.get(i).from) > 0;
+                i--) {
+            long earlierEnd = periods.get(i - 1).to;
+            if (earlierEnd > periods.get(index).from
+                    && calls.stream()
+                            .noneMatch(call -> isHurt(call)
+                                    && call.from - SECOND >= earlierEnd
+                                    && call.from < periods.get(index).to)) {
+                return false;
+            }
+        }
+        return hurtIn(periods.get(0).from / 2, periods.get(0).from) == 0;
+    }
+
+    private int hurtIn(long from, long until) {
+        return select(
+                        calls,
+                        call -> call.from >= from
+                                && isHurt(call)
+                                && (call.to < until || until - call.from >= Math.min(slow, slowBefore)))
+                .size();
+    }
+
+    private boolean staysHurt(long time) {
+        double before = waits(time).average().orElse(0);
+        double after = waits(time + SECOND).average().orElse(0);
+        return 10L * hurtIn(time - SECOND, time) > Math.max(10, waits(time).count())
+                && after < 1.5 * before
+                && before < 1.5 * after;
+    }
+
+    private LongStream waits(long until) {
+        return select(calls, call -> call.from >= until - SECOND && call.from < until).stream()
+                .mapToLong(call -> call.succeeded && call.to < until ? call.took() : until - call.from);
+    }
+
+    private List<Call> inFlight(long since, long time) {
+        long limit = Math.min(slow, slowBefore);
+        List<Call> completed = select(calls, call -> call.from >= since && call.to < time);
+        return !completed.isEmpty() && completed.get(completed.size() - 1).took() >= limit
+                ? List.of()
+                : select(
+                        calls,
+                        call -> call.from >= since && call.from < time && call.to >= time && time - call.from < limit);
+    }
+
+    private long reach(List<Call> candidates, long from, long reach, long next) {
         long last = select(candidates, call -> call.from < reach && isHurt(call)).stream()
                 .mapToLong(Call::from)
                 .max()
                 .orElse(-1);
-        long quiet = last < 0 ? 0 : firstGood(candidates, last);
+        long quiet = last < 0 ? 0 : firstGood(candidates, Math.max(from, last));
         long limit = firstGood(
                 candidates,
                 select(candidates, call -> call.from < reach && isHurt(call)).stream()
                         .mapToLong(Call::to)
                         .reduce(reach, Math::max));
-        List<Call> more = select(
-                candidates,
-                call -> isHurt(call)
-                        && call.from >= reach
-                        && call.from < limit
-                        && (call.to < next || call.from < quiet));
-        return !more.isEmpty() ? reach(candidates, more.get(0).from + 1, next) : quiet == NEVER ? next : reach;
+        List<Call> more = select(candidates, call -> isHurt(call) && call.from >= reach && call.from < limit);
+        return !more.isEmpty() ? reach(candidates, from, more.get(0).from + 1, next) : quiet == NEVER ? next : reach;
     }
 
     private long firstGood(List<Call> some, long aSecondAfter) {
@@ -209,9 +298,10 @@ final class ImpactOracle {
     }
 
     private boolean isHurt(Call call) {
-        return call.took() >= Math.min(slow, slowBefore)
-                || call.took() > timeout
-                || (!call.succeeded && isDecided(call));
+        return !noise.contains(call)
+                && (call.took() >= Math.min(slow, slowBefore)
+                        || call.took() > timeout
+                        || (!call.succeeded && isDecided(call)));
     }
 
     private static long percentile(List<Call> some, int percent) {

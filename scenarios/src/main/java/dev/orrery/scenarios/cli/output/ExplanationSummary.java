@@ -253,8 +253,9 @@ public final class ExplanationSummary {
                     .forEach(rerun -> lines.add(INDENT.repeat(3) + "without it: "
                             + (result.outcome().verdict() == Verdict.FAIL
                                     ? symbols.of(rerun.verdict()) + " " + rerun.name()
+                                            + (rerun.name().contains(" ") ? ":" : "")
                                     : explanation.signature().check())
-                            + " " + Durations.brief(rerun.value(), rerun.limit())));
+                            + " " + single.values().get(single.without().indexOf(rerun))));
         }
         ablation.pairs()
                 .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()

@@ -66,12 +66,11 @@ final class MetricSummary {
         if (hasTable) {
             summary.addImpact(verbose ? Integer.MAX_VALUE : MAX_LISTED);
         }
-        if (verbose
-                || !hasTable
-                || !result.outcome().expected()
-                || result.impact().worstFirst().get(0).missed() > 0) {
-            summary.addOutages(verbose ? MAX_OUTAGES : 1);
-        }
+        boolean isBrief = !verbose
+                && hasTable
+                && result.outcome().expected()
+                && result.impact().worstFirst().get(0).missed() == 0;
+        summary.addOutages(verbose ? MAX_OUTAGES : 1, isBrief);
         summary.lines.addAll(LockSummary.lines(result));
         // Without wall-clock times, the requests of a test are unknown.
         if (result.hasServices() ? result.requests().counts().due() > 0 : result.hasLoad()) {
@@ -98,17 +97,22 @@ final class MetricSummary {
         }
     }
 
-    private void addOutages(int max) {
+    /** Adds the longest outages. A brief one has only the last fact of its reason, because the table shows its fault. */
+    private void addOutages(int max, boolean isBrief) {
         ZoneOutages.andOverall(result).stream()
                 .sorted(Comparator.comparingLong(Outage::length).reversed())
                 .limit(max)
                 .sorted(Comparator.comparingLong(Outage::from))
                 .forEach(outage -> {
-                    addFigure(
-                            "unavailable",
-                            result.impact().outage(outage.length()).text() + RunWording.circumstances(result, outage));
-                    if (!outage.reason().isEmpty()) {
-                        addFigure("", outage.reason());
+                    String length = result.impact().outage(outage.length()).text();
+                    List<String> facts = outage.reason().isEmpty()
+                            ? List.of()
+                            : List.of(outage.reason().split("; ", -1));
+                    if (!isBrief) {
+                        addFigure("unavailable", length + RunWording.circumstances(result, outage));
+                        facts.forEach(fact -> addFigure("", fact));
+                    } else if (!facts.isEmpty()) {
+                        addFigure("unavailable", length + ": " + facts.get(facts.size() - 1));
                     }
                 });
     }
@@ -127,7 +131,9 @@ final class MetricSummary {
                 : result.lock() instanceof Leadership ? "  (includes the time as a standby)" : "";
         Optional<String> latency = requests.latency(impact.operation()).map(all -> percentiles(all, impact));
         latency.ifPresent(all -> addFigure(isLock ? impact.operation() : "latency", all + note));
-        result.capacity().latencyRemarks().forEach(remark -> addFigure("", remark));
+        result.capacity().latencyRemarks().stream()
+                .filter(remark -> !lines.contains(TextLayout.field("", remark)))
+                .forEach(remark -> addFigure("", remark));
         if (isDetailed) {
             result.latency().stream()
                     .limit(1)

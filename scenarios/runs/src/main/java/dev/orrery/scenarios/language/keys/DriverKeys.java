@@ -22,6 +22,7 @@ import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.system.SystemProvider.DriverFeature;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
+import dev.orrery.sim.workload.shared.Requests;
 import java.util.List;
 import java.util.Set;
 
@@ -192,7 +193,7 @@ public final class DriverKeys {
                     DriverConfig::attemptTimeoutNanos,
                     "The time to wait for a response before retrying a request. `workload.timeout` limits the whole"
                             + " operation.")
-            .whenOmitted(0L, "the system's client-retry option")
+            .whenOmitted(0L, "the system's client-retry option, or else the operation's timeout")
             .examples("5ms", "50ms");
 
     private static final Key<DriverConfig, Integer> MAX_POOL_SIZE = Key.<DriverConfig, Integer>of(
@@ -206,7 +207,9 @@ public final class DriverKeys {
 
     private static final Key<DriverConfig, Retry> RETRY = Key.<DriverConfig, Retry>of(
                     "retry", RETRY_SHAPE, DriverConfig::retry, "Retry limits and backoff.")
-            .whenOmitted(Retry.UNLIMITED, "unlimited, until the operation's timeout")
+            .whenOmitted(
+                    Retry.UNLIMITED,
+                    "unlimited, until the operation's timeout; with load-balancer, only failover to another proxy")
             .examples("{max-attempts: 1}", "{initial-backoff: 50ms, max-backoff: 1s, budget: 20%}");
 
     private static final Key<DriverConfig, Hedging> HEDGING = Key.<DriverConfig, Hedging>of(
@@ -292,10 +295,16 @@ public final class DriverKeys {
                 ? List.of()
                 : SHAPE.keys().stream()
                         .filter(key -> key != HEDGING || features.contains(DriverFeature.HEDGING))
-                        .filter(key -> (key != MAX_POOL_SIZE && key != CACHE) || features.contains(DriverFeature.POOL))
+                        .filter(key -> key != MAX_POOL_SIZE || features.contains(DriverFeature.POOL))
+                        .filter(key -> key != CACHE || canCache(system))
                         .filter(key -> key != KEEPALIVE_TIMEOUT || features.contains(DriverFeature.LEADER))
                         .map(Key::name)
                         .toList();
+    }
+
+    private static boolean canCache(SystemProvider system) {
+        return system.driverFeatures().contains(DriverFeature.POOL)
+                && !system.operations().equals(List.of(Requests.OPERATION));
     }
 
     private static Probability budget(String text) {
@@ -355,11 +364,11 @@ public final class DriverKeys {
                             + " cannot share connections, because a waiting client could block the lock holder's"
                             + " release: remove 'max-pool-size'");
         }
-        if (values.has(CACHE) && !features.contains(DriverFeature.POOL)) {
+        if (values.has(CACHE) && !canCache(system)) {
             scope.problem(
                     ProblemCode.WRONG_OPTION,
                     values.keyAt(CACHE),
-                    "the clients of " + system.name() + " use a lock and have no reads to cache: remove 'cache'");
+                    "the clients of " + system.name() + " have no reads to cache: remove 'cache'");
         }
         if (values.find(LOAD_BALANCING) == LoadBalancing.LEADER && !features.contains(DriverFeature.LEADER)) {
             scope.problem(

@@ -1,0 +1,175 @@
+package dev.orrery.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What clients see of faults, and which settings a run names as the cause. All runs use seed 1. */
+final class ClientBehaviourTest {
+    private static final long MILLI = 1_000_000;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            raft-kv, options: {hand-over: stop} | register, rate: 100/s | leader
+            raft-kv, options: {hand-over: stop} | register, clients: 3, think: 1ms | leader
+            dynamo-kv | mv-register, rate: 50/s | n1
+            load-balancer, options: {proxies: 2} | requests, clients: 5, think: 1ms, driver: {retry: {max-attempts: 2}} | proxy-1
+            """)
+    void onlyADeadMachineMakesClientsWaitForATimeout(String system, String workload, String target) {
+        String text = "system: {name: %s}\nworkload: {name: %s}\nfaults: [{%%s: %s, at: 2s}]"
+                        .formatted(system, workload, target)
+                + "\nthresholds: {latency.max: '< 200ms', answered: '>= 100%%'}";
+
+        assertEquals(Verdict.PASS, run(text.formatted("stop")).outcome().verdict());
+        assertEquals(Verdict.FAIL, run(text.formatted("kill")).outcome().verdict());
+    }
+
+    @Test
+    void spikeAvoidsAFollowerThatIsDead() {
+        assertEquals(0, run("""
+                system: {name: raft-kv, nodes: 5}
+                network: {latency: 15ms}
+                workload: {name: register, stages: [{rate: 20/s, for: 3s}, {rate: 500/s, for: 2s}]}
+                faults: [{kill: follower, at: 2s}]
+                """).attempts().retries());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            load-balancing: round-robin | 90 | 110
+            attempt-timeout: 100ms | 0 | 0
+            hedging: {delay: 50ms} | 0 | 0
+            attempt-timeout: 100ms, retry: {max-attempts: 1} | 120 | 170
+            attempt-timeout: 100ms, retry: {max-attempts: 1}, circuit-breaker: {consecutive-failures: 1} | 5 | 15
+            """)
+    void driverDecidesWhatADeadProxyCosts(String driver, long least, long most) {
+        long missed = run("system: {name: load-balancer, options: {proxies: 2}}\nfaults: [{kill: proxy-1, at: 2s}]\n"
+                        + "workload: {name: requests, rate: 100/s, driver: {" + driver + "}}")
+                .impact()
+                .worstFirst()
+                .get(0)
+                .missed();
+
+        assertTrue(least <= missed && missed <= most, () -> missed + " missed");
+    }
+
+    @Test
+    void hedgeOutlivesTheRefusalOfItsFirstAttempt() {
+        assertEquals(0, run("""
+                system: {name: load-balancer, options: {proxies: 2}}
+                network: {latency: 30ms}
+                workload: {name: requests, rate: 50/s, driver: {hedging: {delay: 20ms}}}
+                faults: [{stop: proxy-1, at: 2s}]
+                """).impact().worstFirst().get(0).missed());
+    }
+
+    @Test
+    void concurrentRequestsShareOneRetryBudget() {
+        RunResult result = run("""
+                system: load-balancer
+                workload: {name: requests, rate: 500/s, driver: {attempt-timeout: 100ms, retry: {budget: 10%}}}
+                faults: [{pause: all, at: 1s}]
+                """);
+
+        // Five clients start with ten retries each, and earn a tenth of 2,000 requests.
+        assertEquals(5 * 10 + 200, (double) result.attempts().retries(), 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "load-balancing: leader | client-retry | 500",
+                "attempt-timeout: 800ms | attempt-timeout | 800",
+                "attempt-timeout: 1s | workload.timeout | 1000"
+            })
+    void outageIsSplitAtTheElection(String driver, String setting, long millis) {
+        RunResult result = run(
+                "system: raft-kv\nfaults: [{kill: leader, at: 2s}]\nworkload: {name: register, rate: 50/s, driver: {"
+                        + driver + "}}");
+        Matcher parts = Pattern.compile("(\\d+)ms\\D+(\\d+)ms for '(.*)'$")
+                .matcher(result.outages().get(0).reason());
+
+        assertTrue(parts.find());
+        assertEquals(setting, parts.group(3));
+        assertEquals((double) millis, Double.parseDouble(parts.group(1)) + Double.parseDouble(parts.group(2)), 5);
+        assertEquals((double) millis, result.outages().get(0).length() / (double) MILLI, 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"fail-timeout: 2s | 1s | 2s 4s", "fail-timeout: 2s | 9s | ''", "max-fails: 0 | 1s | ''"})
+    void exclusionIsReportedOnlyForAServerThatIsBack(String option, String downtime, String times) {
+        RunResult result = run(
+                "system: {name: load-balancer, options: {" + option + "}}\nworkload: {name: requests, rate: 2000/s}\n"
+                        + "faults: [{stop: n1, at: 1s, for: " + downtime + "}]");
+
+        assertEquals(
+                times,
+                Pattern.compile("[\\d.]+s\\b")
+                        .matcher(result.capacity().latencyRemarks().toString())
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0s, 200", "16s, 53"})
+    void slowStartRaisesTheWeightEachSecond(String slowStart, double requests) {
+        // Beside a weight of 16, the weights 1 to 4 get 6%, 11%, 16% and 20% of 100 requests each.
+        RunResult result = run("system: {name: load-balancer, nodes: 1, options: {slow-start: " + slowStart + "}}\n"
+                + "workload: {name: requests, rate: 100/s}\nfaults: [{add-node: {}, at: 1s}]");
+
+        assertEquals(requests, (double) result.capacity().backends().get(1).requests(), 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"ttl: 1s | true", "ttl: 1s, delayed-restart: true | false", "ttl: 1s, durable: true | false"})
+    void delayedRestartIsNamedIfItIsADefault(String options, boolean isNamed) {
+        assertEquals(
+                isNamed,
+                warns(
+                        "system.options.delayed-restart",
+                        run(
+                                "system: {name: redlock, options: {" + options + "}}\n"
+                                        + "workload: {name: critical-section, rate: 2/s}\nfaults: [{kill: n1, at: 2s, for: 1s}]")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50ms, true", "1ms, false", "900ms, false"})
+    void startupIsNamedIfItAloneMissesALimit(String limit, boolean isNamed) {
+        assertEquals(
+                isNamed,
+                warns(
+                        "warm-up",
+                        run(
+                                "system: raft-kv\nduration: 3s\nworkload: {name: register, rate: 100/s}\n"
+                                        + "thresholds: {latency.p99: '< " + limit + "'}",
+                                1)));
+    }
+
+    private static boolean warns(String key, RunResult result) {
+        return result.plan().caveats().stream()
+                .anyMatch(warning -> warning.key().equals(key));
+    }
+
+    private static RunResult run(String body) {
+        return run("duration: 5s\nwarm-up: 1s\n" + body, 1);
+    }
+
+    private static RunResult run(String body, long seed) {
+        return FaultCostTest.run(body, seed);
+    }
+}

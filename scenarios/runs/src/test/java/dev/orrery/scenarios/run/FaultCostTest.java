@@ -1,0 +1,170 @@
+package dev.orrery.scenarios.run;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.result.ImpactPeriod;
+import dev.orrery.scenarios.result.ImpactTable;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.RequestCounts;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The cost of a fault depends on that fault alone. Each property compares means over the seeds from 0. */
+@Tag("seeds")
+final class FaultCostTest {
+    private static final int SEEDS = Boolean.getBoolean("orrery.allSeeds") ? 16 : 3;
+    private static final long MILLI = 1_000_000;
+    private static final String RAFT =
+            "system: {name: raft-kv, nodes: 3}\nworkload: {name: register, rate: %d/s, timeout: 3s}";
+
+    static Stream<Arguments> faults() {
+        return Stream.of(
+                Arguments.of(RAFT, "kill: leader"),
+                Arguments.of(RAFT, "pause: leader"),
+                Arguments.of(RAFT, "partition: leader"),
+                Arguments.of(RAFT, "stop: leader"),
+                Arguments.of("system: dynamo-kv\nworkload: {name: mv-register, rate: %d/s}", "stop: all"),
+                Arguments.of("system: load-balancer\nworkload: {name: requests, rate: %d/s}", "pause: proxy-1"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("faults")
+    void harmlessLongFaultChangesNoOtherRow(String system, String fault) {
+        assertSameCost(
+                rows(system, 40, "{%s, at: 4s, for: 2s}".formatted(fault)),
+                rows(system, 40, "{delay: 100us, at: 2s}, {%s, at: 4s, for: 2s}".formatted(fault)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("faults")
+    void repetitionCostsAsMuchAsTheFirstFault(String system, String fault) {
+        assertSameCost(
+                rows(system, 40, "{%s, at: 2s, for: 2s}".formatted(fault)),
+                rows(system, 40, "{%s, at: 2s, for: 2s}, {%s, at: 7s, for: 2s}".formatted(fault, fault)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("faults")
+    void rateChangesAnOutageByAtMostTheGapBetweenRequests(String system, String fault) {
+        String once = "{%s, at: 2s, for: 2s}".formatted(fault);
+
+        assertSameMean(rows(system, 10, once), rows(system, 100, once), row -> millis(row.outage()), 100);
+    }
+
+    @Test
+    void backgroundLossDoesNotProlongARecovery() {
+        String lossy = RAFT + "\nnetwork: {loss: 0.2%%}";
+
+        double[] recoveries = rows(lossy, 100, "{pause: leader, at: 2s, for: 4s}").stream()
+                .mapToDouble(row -> millis(row.recoveredAfter()))
+                .sorted()
+                .toArray();
+
+        assertEquals(1000, recoveries[SEEDS / 2], 100);
+    }
+
+    @Test
+    void rowCountsTheRequestsOfItsStatedTime() {
+        for (ImpactPeriod row : rows(RAFT, 100, "{kill: follower, at: 2s}, {kill: leader, at: 4s, for: 1s}")) {
+            assertEquals(List.of("kill"), row.during());
+            assertEquals(
+                    (requireNonNull(row.countedUntil()) - row.from()) / 1e7,
+                    (double) row.requests().due(),
+                    2);
+        }
+    }
+
+    @Test
+    void harmlessFaultDoesNotTakeTheCostOfAnActiveFault() {
+        String proxies = "system: {name: load-balancer, options: {proxies: 2}}\nworkload: {name: requests, rate: %d/s}";
+
+        assertEquals(
+                List.of("f1", "f2"),
+                rows(proxies, 100, "{kill: proxy-1, at: 2s, for: 6s}, {stop: n3, at: 4s}")
+                        .get(0)
+                        .faults());
+    }
+
+    @Test
+    void faultOfTheLeaderSparesADeposedLeader() {
+        for (ImpactPeriod row : rows(RAFT, 20, "{partition: leader, at: 2s}, {kill: leader, at: 5s, for: 2s}")) {
+            assertTrue(millis(row.outage()) >= 2000, row::title);
+        }
+    }
+
+    @Test
+    void faultDuringAnOutageSharesItsRow() {
+        assertEquals(
+                List.of("f1", "f2"),
+                rows(RAFT, 20, "{kill: [n1, n2], at: 2s, for: 4s}, {kill: n3, at: 4s, for: 1s}")
+                        .get(0)
+                        .faults());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0, false", "1, 0, true", "480, 440, false", "700, 440, true", "3, 1, false", "20, 1, true"})
+    void onlyAClearDifferenceIsBlamed(long missed, long usual, boolean isBlamed) {
+        assertEquals(
+                isBlamed,
+                ImpactTable.missesClearlyMore(
+                        new RequestCounts(1000 - missed, 0, missed, 0, 0, 0, 0),
+                        new RequestCounts(1000 - usual, 0, usual, 0, 0, 0, 0)));
+    }
+
+    private static void assertSameCost(List<ImpactPeriod> one, List<ImpactPeriod> other) {
+        assertSameMean(one, other, row -> millis(row.outage()), 25);
+        assertSameMean(one, other, row -> millis(row.recoveredAfter()), 25);
+        assertSameMean(one, other, row -> (double) row.missed(), 1);
+        assertSameMean(one, other, row -> (double) row.requests().due(), 1);
+    }
+
+    /** Allows three standard errors, and the resolution of the measurement. */
+    private static void assertSameMean(
+            List<ImpactPeriod> one, List<ImpactPeriod> other, ToDoubleFunction<ImpactPeriod> value, double resolution) {
+        double[] differences = IntStream.range(0, SEEDS)
+                .mapToDouble(seed -> value.applyAsDouble(one.get(seed)) - value.applyAsDouble(other.get(seed)))
+                .toArray();
+        double mean = Arrays.stream(differences).sum() / SEEDS;
+        double variance =
+                Arrays.stream(differences).map(each -> Math.pow(each - mean, 2)).sum() / (SEEDS - 1);
+        assertEquals(0, mean, resolution + 3 * Math.sqrt(variance / SEEDS), Arrays.toString(differences));
+    }
+
+    private static double millis(@Nullable Measured time) {
+        return time == null ? 0 : time.nanos() / (double) MILLI;
+    }
+
+    /** Returns the row of the last fault for each seed. */
+    private static List<ImpactPeriod> rows(String system, int rate, String faults) {
+        return IntStream.range(0, SEEDS)
+                .mapToObj(seed -> run(
+                                system.formatted(rate) + "\nduration: 12s\nwarm-up: 1s\nfaults: [" + faults + "]", seed)
+                        .impact()
+                        .periods())
+                .map(periods -> periods.get(periods.size() - 1))
+                .toList();
+    }
+
+    static RunResult run(String body, long seed) {
+        String text = "name: cost\n" + body;
+        var read = ScenarioReader.read("cost", text);
+        Subject subject =
+                Subject.of(requireNonNull(read.scenario(), () -> read.problems().toString()), text);
+        return Runs.run(subject, new Seed(seed), RunOptions.DEFAULT).result();
+    }
+}
