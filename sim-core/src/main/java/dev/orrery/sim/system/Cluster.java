@@ -59,8 +59,8 @@ public interface Cluster {
     }
 
     /**
-     * Returns the options whose defaults have intervened to keep the run safe, each with a clause that says how. Called after a run that
-     * passed. By default there are none.
+     * Returns the options whose defaults have intervened to keep the run safe, each with a clause that says how. Called after a run
+     * without a violation. By default there are none.
      */
     @API(status = API.Status.INTERNAL)
     default Map<String, String> safeguards() {

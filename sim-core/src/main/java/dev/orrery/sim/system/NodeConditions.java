@@ -150,7 +150,7 @@ public final class NodeConditions implements Observer {
                 Period period = longest(condition, from, to);
                 if (isMost(period, from, to)) {
                     byCondition
-                            .computeIfAbsent(word + " " + span(period), first -> new ArrayList<>())
+                            .computeIfAbsent(word + " " + span(period, to), first -> new ArrayList<>())
                             .add(node.name());
                 }
             });
@@ -184,7 +184,7 @@ public final class NodeConditions implements Observer {
         }
         int part = mostlyAtMost(each -> each.largestPart(group), quorum - 1, begin, end);
         return (part == 1 ? "no two of " : "only " + part + " of ") + group.size() + " servers could reach each other "
-                + span(period);
+                + span(period, to);
     }
 
     /** Returns whether a majority of a group is running now, and one of them can exchange messages with the others. */
@@ -225,8 +225,9 @@ public final class NodeConditions implements Observer {
         return longest;
     }
 
-    private static String span(Period period) {
+    /** Returns the times of a period, without its end if it lasted beyond the last described nanosecond. */
+    private static String span(Period period, long to) {
         return "from " + Durations.brief(period.from())
-                + (period.to() == Long.MAX_VALUE ? " on" : " to " + Durations.brief(period.to()));
+                + (period.to() - 1 > to ? " on" : " to " + Durations.brief(period.to()));
     }
 }

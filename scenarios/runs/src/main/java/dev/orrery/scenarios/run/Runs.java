@@ -187,7 +187,8 @@ public final class Runs {
         RunOutcome outcome = kind.outcome(checks, thresholds, expected, verdicts.interrupted());
         // A hunt draws its faults and clients at random, so the scenario's author has nothing to fix.
         if (!subject.scenario().hunt()) {
-            warnings.addAll(SettingWarnings.of(scenario, setup, requests, outcome.verdict()));
+            boolean hasViolation = checks.stream().anyMatch(check -> check.verdict() == Verdict.FAIL);
+            warnings.addAll(SettingWarnings.of(scenario, setup, requests, outcome.verdict(), hasViolation));
             warnings.addAll(kind.warnings());
         }
         warnings.addAll(figures.plan.warnings(FaultWarning.Topic.STEP));

@@ -36,7 +36,8 @@ final class SettingWarnings {
 
     private SettingWarnings() {}
 
-    static List<FaultWarning> of(Scenario scenario, RunSetup setup, RequestMetrics requests, Verdict verdict) {
+    static List<FaultWarning> of(
+            Scenario scenario, RunSetup setup, RequestMetrics requests, Verdict verdict, boolean hasViolation) {
         RequestLedger ledger = requests.ledger();
         List<FaultWarning> warnings = new ArrayList<>();
         BlockingSettings.of(setup, ledger).ifPresent(warnings::add);
@@ -59,6 +60,9 @@ final class SettingWarnings {
             pooledSteps(scenario, ledger).ifPresent(warnings::add);
             slowWithoutCpu(scenario).ifPresent(warnings::add);
             understatedOutage(scenario, requests).ifPresent(warnings::add);
+        }
+        // A safeguard can also cause the outage that misses a threshold.
+        if (!hasViolation) {
             setup.cluster()
                     .safeguards()
                     .forEach((option, what) -> warnings.add(FaultWarning.ofSetting("system.options." + option, what)));

@@ -144,7 +144,7 @@ final class ClientBehaviourTest {
                         "system.options.delayed-restart",
                         run(
                                 "system: {name: redlock, options: {" + options + "}}\n"
-                                        + "workload: {name: critical-section, rate: 2/s}\nfaults: [{kill: n1, at: 2s, for: 1s}]")));
+                                        + "workload: {name: critical-section, rate: 2/s}\nfaults: [{kill: n1, at: 2s, for: 1s}]\nthresholds: {unavailable: '< 1ms'}")));
     }
 
     @ParameterizedTest

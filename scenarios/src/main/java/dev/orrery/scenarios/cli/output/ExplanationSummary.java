@@ -259,7 +259,7 @@ public final class ExplanationSummary {
         }
         ablation.pairs()
                 .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()
-                        + " is necessary: the run passes only if both are removed"));
+                        + " is necessary: the run passes if both are removed"));
         if (!ablation.pairsTried()) {
             lines.add(INDENT + symbols.faint("there are too many faults to try all pairs"));
         }
