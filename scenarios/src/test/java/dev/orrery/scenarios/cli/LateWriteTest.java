@@ -37,7 +37,7 @@ final class LateWriteTest {
     void lateWriteOverwritesAnUnseenOne() throws IOException {
         assertReported(
                 "2",
-                "c1 wrote too late: 6 under fence 6, based on 5, over 6, which c2 had written since under fence 7");
+                "c1 wrote too late: it had read 5 and wrote 6 under fence 6, but c2 had meanwhile written 6 under fence 7");
     }
 
     @Test

@@ -145,8 +145,9 @@ public final class Resource implements Process {
                 ? first.writer() + " wrote too late: " + first.value() + fence(first) + ", after " + second.writer()
                         + " had read " + basedOn + fence(second) + "; " + second.writer() + " then wrote "
                         + second.value() + " over it"
-                : second.writer() + " wrote too late: " + second.value() + fence(second) + ", based on " + basedOn
-                        + ", over " + first.value() + ", which " + first.writer() + " had written since" + fence(first);
+                : second.writer() + " wrote too late: it had read " + basedOn + " and wrote " + second.value()
+                        + fence(second) + ", but " + first.writer() + " had meanwhile written " + first.value()
+                        + fence(first);
     }
 
     private static String fence(LatestWrite write) {
