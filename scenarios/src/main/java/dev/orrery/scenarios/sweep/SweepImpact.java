@@ -44,7 +44,7 @@ final class SweepImpact {
         }
 
         double missedPerPeriod() {
-            return (requests.decided() - requests.ok()) / (double) periods;
+            return requests.missed() / (double) periods;
         }
     }
 

@@ -34,6 +34,12 @@ public record RequestCounts(
         return ok + failedOrLate() + unknown;
     }
 
+    /** Returns the number of decided requests that did not succeed in time. */
+    @API(status = API.Status.INTERNAL)
+    public long missed() {
+        return decided() - ok;
+    }
+
     /** Returns the number of requests that the metric {@code failed} covers: the failed, late and unsent requests. */
     public long failedOrLate() {
         return failed + late + neverSent;

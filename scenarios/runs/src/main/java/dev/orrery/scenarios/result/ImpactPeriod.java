@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param effective false for a fault without effect, which has no requests
  * @param p99 null if no request has a latency
  * @param outage the longest outage; null if there was none
- * @param recoveredAfter the time from {@code from} until the last failed or slow request ended; 0 if there was none, and null if unknown
+ * @param recoveredAfter the time from {@code from} until new requests were served normally; 0 if none failed or was slow, and null if unknown
  * @param parts the requests of each zone or operation, if their success rates or outages differ; empty in a sweep
  * @param zoneOutages the longest outage of each zone that had any, with the keys of {@code parts}; empty in a sweep
  */
@@ -43,7 +43,12 @@ public record ImpactPeriod(
 
     /** Returns the number of requests that did not succeed in time. */
     public long missed() {
-        return requests.decided() - requests.ok();
+        return requests.missed();
+    }
+
+    /** Returns whether a fault had an effect, but its requests do not show when clients recovered from it. */
+    public boolean isRecoveryUnknown() {
+        return recoveredAfter == null && effective && !faults.isEmpty();
     }
 
     /** Returns the counted time and the faults, such as {@code 5s..9s partition n1 (leader)}. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +46,8 @@ public record ImpactTable(
 
     /** Returns whether the odds of a missed request are more than twice the usual odds, and three standard deviations above them. */
     public static boolean missesClearlyMore(RequestCounts requests, RequestCounts usual) {
-        double missed = requests.decided() - requests.ok();
-        double usualShare = (usual.decided() - usual.ok()) / (double) Math.max(1, usual.decided());
+        double missed = requests.missed();
+        double usualShare = usual.missed() / (double) Math.max(1, usual.decided());
         double expected = usualShare * requests.decided();
         return missed * (1 - usualShare) > 2 * usualShare * requests.ok()
                 && missed > expected + 3 * Math.sqrt(expected * (1 - usualShare));
@@ -75,15 +76,12 @@ public record ImpactTable(
                 .forEach(shown::add);
         List<List<String>> rows = new ArrayList<>();
         for (ImpactPeriod period : shown) {
-            boolean isUnknown = period.recoveredAfter() == null
-                    && period.effective()
-                    && !period.faults().isEmpty();
             rows.add(List.of(
                     period.title(),
                     period.effective() ? RequestFigures.answered(period.requests()) : "no effect",
                     text(period.p99()),
                     text(period.outage()),
-                    isUnknown ? "unknown" : text(period.recoveredAfter())));
+                    period.isRecoveryUnknown() ? "unknown" : text(period.recoveredAfter())));
             period.parts()
                     .forEach((part, counts) -> rows.add(List.of(
                             "  " + part,
@@ -100,6 +98,17 @@ public record ImpactTable(
                 "Impact of the faults",
                 List.of("period", "answered", heading("p99"), "outage", "recovered after"),
                 rows);
+    }
+
+    /** Returns the reason for an unknown recovery among the worst periods; empty if they have none. */
+    public Optional<String> footnote(int maxPeriods) {
+        return worstFirst().stream()
+                .limit(maxPeriods)
+                .filter(ImpactPeriod::isRecoveryUnknown)
+                .findFirst()
+                .map(
+                        period ->
+                                "a recovery is unknown if requests were already slow or failing before the fault, or if none followed it");
     }
 
     /** Returns the heading of a latency statistic, such as {@code acquire p99}. */

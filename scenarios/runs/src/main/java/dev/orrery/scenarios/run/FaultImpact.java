@@ -90,8 +90,10 @@ final class FaultImpact {
         Measured length = length(outage, metrics);
         period.longestOutage = longer(period.longestOutage, length);
         Measured recovery = period.recovery;
-        if (recovery != null && outage.to() - period.from >= recovery.nanos()) {
-            period.recovery = new Measured(outage.to() - period.from, recovery.atLeast() || length.atLeast());
+        // An outage starts with the last response, which can be shortly before its fault.
+        long untilItsEnd = outage.to() - Math.min(period.from, outage.from());
+        if (recovery != null && untilItsEnd >= recovery.nanos()) {
+            period.recovery = new Measured(untilItsEnd, recovery.atLeast() || length.atLeast());
         }
     }
 
@@ -131,7 +133,12 @@ final class FaultImpact {
                 period.zoneOutages);
     }
 
-    private static @Nullable Measured p99(List<Request> timed) {
+    /** Returns the p99 without standbys, which have a longer timeout and are meant to wait; null if no other request has a latency. */
+    private @Nullable Measured p99(List<Request> all) {
+        List<Request> timed = all.stream()
+                .filter(request -> metrics.lockStep(request.name()) == null
+                        || request.timeout() <= setup.scenario.workload().timeout())
+                .toList();
         if (timed.isEmpty()) {
             return null;
         }
@@ -166,12 +173,20 @@ final class FaultImpact {
     }
 
     private static boolean differ(Map<String, RequestCounts> counts) {
-        long[] percents = counts.values().stream()
+        List<RequestCounts> byShare = counts.values().stream()
                 .filter(each -> each.decided() >= FaultPeriods.MIN_REQUESTS)
-                .mapToLong(each -> 100 * each.ok() / each.decided())
-                .sorted()
-                .toArray();
-        return percents.length > 0 && percents[percents.length - 1] - percents[0] >= MIN_SPREAD;
+                .sorted(Comparator.comparingLong(FaultImpact::percentOk))
+                .toList();
+        if (byShare.isEmpty()) {
+            return false;
+        }
+        RequestCounts best = byShare.get(byShare.size() - 1);
+        return percentOk(best) - percentOk(byShare.get(0)) >= MIN_SPREAD
+                && ImpactTable.missesClearlyMore(byShare.get(0), best);
+    }
+
+    private static long percentOk(RequestCounts counts) {
+        return 100 * counts.ok() / counts.decided();
     }
 
     private static List<String> kinds(List<ExecutedFault> faults) {

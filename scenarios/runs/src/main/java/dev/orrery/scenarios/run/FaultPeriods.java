@@ -9,6 +9,7 @@ import dev.orrery.sim.request.Outages.Outage;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -34,6 +35,10 @@ final class FaultPeriods {
     final List<Period> all = new ArrayList<>();
     private final RequestMetrics metrics;
     private final long timeout;
+
+    /** Whether requests are due whatever happens to earlier ones. Otherwise, a client that waits has not recovered. */
+    private final boolean isOpenLoop;
+
     private final List<Request> byDueTime;
     private final @Nullable Period[] owners;
 
@@ -73,6 +78,9 @@ final class FaultPeriods {
         /** Whether failed and slow requests had no other cause, so that their end shows the recovery. */
         private boolean isOnlyCause;
 
+        /** The end of its last failed or slow request. */
+        private long hurtUntil;
+
         Period add(ExecutedFault fault) {
             faults.add(fault);
             from = faults.get(0).at();
@@ -82,14 +90,15 @@ final class FaultPeriods {
         }
 
         private boolean overlaps(Outage outage) {
-            return from < outage.to()
-                    && outage.from() < Math.max(reach, recovery == null ? 0 : from + recovery.nanos());
+            return from < outage.to() && outage.from() < Math.max(reach, hurtUntil);
         }
     }
 
     FaultPeriods(RequestMetrics metrics, List<Outage> outages, Scenario scenario) {
         this.metrics = metrics;
         this.timeout = scenario.workload().timeout();
+        isOpenLoop = scenario.workload().load() instanceof Load.Open
+                && !scenario.system().hasServices();
         byDueTime = new ArrayList<>(metrics.ledger().all());
         byDueTime.sort(Comparator.comparingLong(Request::dueAt));
         owners = new @Nullable Period[byDueTime.size()];
@@ -163,15 +172,25 @@ final class FaultPeriods {
         return IntStream.range(indexAt((from + until) / 2), indexAt(until));
     }
 
-    /** If single requests are also hurt without a fault, for example by message loss, then no single request counts. */
+    /** If single requests are also hurt without a fault, for example by message loss, then no single request counts. A fault can leave a backlog for as long as it lasted. */
     private void findHurtRequests(long firstFault, boolean losesMessages) {
         List<Request> before = secondHalf(0, firstFault)
                 .mapToObj(byDueTime::get)
                 .filter(request -> request.endedAt() < firstFault)
                 .toList();
         slowBeforeFaults = before.size() < MIN_REQUESTS ? Long.MAX_VALUE : Outages.unusualWait(before);
+        long longestBefore = before.stream()
+                .mapToLong(request -> waitBy(request, firstFault))
+                .max()
+                .orElse(Long.MAX_VALUE);
+        int lastHurt = Integer.MIN_VALUE;
         for (int i = 0; i < owners.length; i++) {
-            hurt.set(i, byDueTime.get(i).missed() || isSlow(byDueTime.get(i), Long.MAX_VALUE));
+            long wait = waitBy(byDueTime.get(i), Long.MAX_VALUE);
+            // Latencies that hover around the limit are no recovery. They must fall to half of it, or to their earlier
+            // range.
+            boolean isStillSlow = lastHurt >= i - MIN_REQUESTS && wait > longestBefore && isLong(2 * wait);
+            hurt.set(i, byDueTime.get(i).missed() || isLong(wait) || isStillSlow);
+            lastHurt = hurt.get(i) ? i : lastHurt;
         }
         int[] single = hurt.stream()
                 .filter(i -> hurt.get(Math.max(0, i - MIN_REQUESTS), i + MIN_REQUESTS + 1)
@@ -183,7 +202,8 @@ final class FaultPeriods {
                 .anyMatch(request -> request.dueAt() >= firstFault / 2
                         && metrics.faults().stream()
                                 .noneMatch(fault -> fault.at() <= request.endedAt()
-                                        && request.dueAt() - QUIET < fault.activeUntil()));
+                                        && request.dueAt() - Math.max(QUIET, fault.activeUntil() - fault.at())
+                                                < fault.activeUntil()));
         if (isNoisy || losesMessages) {
             IntStream.of(single).forEach(hurt::clear);
         }
@@ -209,7 +229,10 @@ final class FaultPeriods {
     private void claim(Period period, long previous) {
         int first = indexAt(period.from);
         long hurtUntil = claimInFlight(period, indexAt(previous), first);
-        if (period.isOnlyCause) {
+        int nextHurt = hurt.nextSetBit(first);
+        if (period.isOnlyCause
+                || (hurtUntil == period.from
+                        && (nextHurt < 0 || nextHurt >= indexAt(Durations.plus(period.reach, QUIET))))) {
             followRecovery(period, hurtUntil, first);
         }
         long takenFrom = Long.MAX_VALUE;
@@ -255,7 +278,7 @@ final class FaultPeriods {
         long proof = QUIET;
         long next = Long.MAX_VALUE;
         boolean isQuiet = lastEnd == period.from;
-        for (int i = first; i < owners.length && lastHealthy - QUIET < Math.max(period.reach, lastEnd); i++) {
+        for (int i = first; i < owners.length && lastHealthy - proof < Math.max(period.reach, lastEnd); i++) {
             Request request = byDueTime.get(i);
             Period later = owners[i];
             if (later != null) {
@@ -277,10 +300,15 @@ final class FaultPeriods {
             }
         }
         period.reach = isQuiet ? period.reach : next;
+        period.hurtUntil = Math.min(lastEnd, next);
+        int normal = indexAt(lastDue + 1);
+        long recoveredAt = isOpenLoop && normal < owners.length
+                ? Math.min(lastEnd, byDueTime.get(normal).dueAt())
+                : lastEnd;
         boolean isProven = isQuiet && lastHealthy - lastEnd >= (period.until <= lastHealthy ? 0 : proof);
         boolean wasHurt = !isQuiet || lastEnd > period.from;
         period.recovery = wasHurt || lastHealthy >= period.from
-                ? new Measured(Math.min(lastEnd, next) - period.from, wasHurt && !isProven)
+                ? new Measured(Math.min(recoveredAt, next) - period.from, wasHurt && !isProven)
                 : null;
     }
 
@@ -296,11 +324,19 @@ final class FaultPeriods {
         return Bisection.first(byDueTime.size(), index -> byDueTime.get(index).dueAt() >= dueAt);
     }
 
-    /** Returns whether a request was slow by a time. A contender for a lock, or a request with a longer timeout, is meant to wait. */
     private boolean isSlow(Request request, long time) {
-        long wait = Math.min(request.latency(), time - request.dueAt()) - request.workNanos();
-        return (wait >= slowBeforeFaults || metrics.isUnusuallyLong(wait))
-                && metrics.lockStep(request.name()) != LockStep.ACQUIRE
-                && request.timeout() <= timeout;
+        return isLong(waitBy(request, time));
+    }
+
+    private boolean isLong(long wait) {
+        return wait >= slowBeforeFaults || metrics.isUnusuallyLong(wait);
+    }
+
+    /** Returns a request's wait by a time. A request with a longer timeout is meant to wait, and so is a contender for a lock once it has asked. */
+    private long waitBy(Request request, long time) {
+        long waited = metrics.lockStep(request.name()) == LockStep.ACQUIRE
+                ? request.sentAt() - request.dueAt()
+                : request.latency();
+        return request.timeout() > timeout ? 0 : Math.min(waited, time - request.dueAt()) - request.workNanos();
     }
 }

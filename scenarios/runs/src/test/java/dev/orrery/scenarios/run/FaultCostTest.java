@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The cost of a fault depends on that fault alone. Each property compares means over the seeds from 0. */
 @Tag("seeds")
@@ -75,7 +76,78 @@ final class FaultCostTest {
                 .sorted()
                 .toArray();
 
-        assertEquals(1000, recoveries[SEEDS / 2], 100);
+        assertEquals(500, recoveries[SEEDS / 2], 100);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill: n1, 1s", "kill: n1, 4s", "pause: n1, 2s", "partition: n1, 6s"})
+    void timeoutOfAFewLostRequestsDoesNotProlongARecovery(String fault, String timeout) {
+        String pool = "system: {name: load-balancer, options: {policy: least-connections}}\ncpu: {service-time: 5ms}\n"
+                + "workload: {name: requests, rate: %d/s, timeout: " + timeout + "}";
+
+        for (ImpactPeriod row : rows(pool, 100, "{%s, at: 2s}".formatted(fault))) {
+            assertTrue(row.missed() > 0, row::toString);
+            assertEquals(50, millis(row.recoveredAfter()), 49, row::toString);
+        }
+    }
+
+    @Test
+    void backlogOfASlowServerCountsForItsFault() {
+        RunResult result = run("""
+                system: {name: dynamo-kv, nodes: 5}
+                duration: 20s
+                cpu: {cores: 1, service-time: 2ms}
+                workload: {name: mv-register, keys: 500, rate: 200/s}
+                faults: [{slow: {target: n1, factor: 20}, at: 5s, for: 6s}]
+                """, 1);
+
+        assertEquals(0, result.impact().periods().get(0).missed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"remove-node: n1, false", "kill: n2, true"})
+    void recoveryAfterAnEarlierHarmIsUnknownOnlyIfRequestsSuffer(String fault, boolean isUnknown) {
+        ImpactTable table = run("""
+                system: {name: dynamo-kv, nodes: 6}
+                duration: 16s
+                workload: {name: mv-register, keys: 1000}
+                faults: [{kill: n1, at: 5s}, {%s, at: 12s}]
+                """.formatted(fault), 1).impact();
+
+        assertEquals(isUnknown, table.periods().get(2).isRecoveryUnknown());
+        assertEquals(isUnknown, table.footnote(2).isPresent());
+    }
+
+    @Test
+    void recoveryIsALowerBoundWhileAPausedClientHasABacklog() {
+        RunResult result = run("""
+                system: {name: redlock, options: {ttl: 1s, checks-lease: false}}
+                workload: {name: critical-section, clients: 4, options: {length: 50ms}}
+                faults: [{pause: holder, when: {event: lock-acquired}, for: 4s}]
+                """, 1);
+
+        assertTrue(requireNonNull(result.impact().worstFirst().get(0).recoveredAfter())
+                .atLeast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 35, 40, 45, 50, 60})
+    void constantDelayHasNoRecoveryBeforeItEnds(int delay) {
+        for (ImpactPeriod row : rows(RAFT, 100, "{delay: %dms, at: 2s, for: 8s}".formatted(delay))) {
+            assertTrue(millis(row.recoveredAfter()) == 0 || millis(row.recoveredAfter()) > 7800, row::toString);
+        }
+    }
+
+    @Test
+    void distantClientsDoNotProlongARecovery() {
+        String zones = """
+                system: {name: raft-kv, nodes: {count: 3, zones: [near]}}
+                network: {distances: [{between: [near, far], latency: 30ms}]}
+                workload: {name: register, rate: %d/s, timeout: 3s, zones: {near: 40, far: 10}}""";
+
+        for (ImpactPeriod row : rows(zones, 100, "{pause: all, at: 4s, for: 1s}")) {
+            assertEquals(1000, millis(row.recoveredAfter()), 800, row::toString);
+        }
     }
 
     @Test

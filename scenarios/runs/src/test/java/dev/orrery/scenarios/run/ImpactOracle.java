@@ -30,6 +30,7 @@ final class ImpactOracle {
 
     private final List<Call> calls = new ArrayList<>();
     private final List<Call> noise = new ArrayList<>();
+    private final List<Call> stillSlow = new ArrayList<>();
     private final List<Span> faults = new ArrayList<>();
     private final long timeout;
     private final long warmUp;
@@ -92,13 +93,18 @@ final class ImpactOracle {
         List<List<Long>> rows = new ArrayList<>();
         for (int i = periods.size() - 1; i >= 0; i--) {
             Span period = periods.get(i);
-            boolean isKnown = isKnown(periods, i);
             long next = taken.stream()
                     .filter(later -> calls.stream()
                             .anyMatch(call -> call.from >= Math.max(period.to, later.from) && call.from < later.to))
                     .mapToLong(later -> Math.max(later.from, period.to))
                     .reduce(NEVER, Math::min);
             List<Call> inFlight = inFlight(i == 0 ? 0 : periods.get(i - 1).from, period.from);
+            boolean isKnown = isKnown(periods, i)
+                    || calls.stream()
+                            .noneMatch(call -> isHurt(call)
+                                    && (call.from >= period.from
+                                            ? call.from - SECOND < period.to
+                                            : inFlight.contains(call)));
             List<Call> candidates =
                     select(left, call -> inFlight.contains(call) || (call.from >= period.from && call.from < next));
             long reach = isKnown ? reach(candidates, period.from, period.to, next) : period.to;
@@ -115,10 +121,17 @@ final class ImpactOracle {
                             && gap.from < Math.max(reach, hurtUntil)
                             && !(isUnderWay(gap, period.from)
                                     && earlier.stream().anyMatch(other -> other.to > gap.from)));
-            long recovered = gaps.stream().mapToLong(Span::to).reduce(hurtUntil, Math::max);
+            long lastHurt =
+                    select(own, this::isHurt).stream().mapToLong(Call::from).reduce(period.from, Math::max);
+            long normal = select(calls, call -> call.from > lastHurt).stream()
+                    .mapToLong(Call::from)
+                    .reduce(hurtUntil, Math::min);
+            long recovery = gaps.stream()
+                    .mapToLong(gap -> gap.to - Math.min(gap.from, period.from))
+                    .reduce(normal - period.from, Math::max);
             boolean wasSeen = own.stream().anyMatch(this::isHurt)
                     || candidates.stream().anyMatch(call -> call.succeeded && call.from >= period.from);
-            rows.add(0, row(period.from, own, gaps, isKnown && wasSeen ? recovered - period.from : -1));
+            rows.add(0, row(period.from, own, gaps, isKnown && wasSeen ? recovery : -1));
             left.removeAll(own);
             outages.removeAll(gaps);
             taken.add(new Span(period.from, reach));
@@ -151,6 +164,14 @@ final class ImpactOracle {
         slowBefore = before.size() < 10
                 ? NEVER
                 : Math.max(SECOND / 10, 10 * percentile(select(before, Call::succeeded), 50));
+        for (int i = 0; i < calls.size(); i++) {
+            if (2 * calls.get(i).took() >= Math.min(slow, slowBefore)
+                    && !before.isEmpty()
+                    && calls.get(i).took() > percentile(before, 100)
+                    && calls.subList(Math.max(0, i - 10), i).stream().anyMatch(this::isHurt)) {
+                stillSlow.add(calls.get(i));
+            }
+        }
         List<Call> single = select(select(calls, this::isHurt), call -> {
             int index = calls.indexOf(call);
             return select(calls.subList(Math.max(0, index - 10), Math.min(calls.size(), index + 11)), this::isHurt)
@@ -162,8 +183,10 @@ final class ImpactOracle {
                         .anyMatch(call -> call.from >= first / 2
                                 && faults.stream()
                                         .allMatch(fault -> call.to < fault.from
-                                                || call.from - SECOND
-                                                        >= (instants.contains(fault.from) ? fault.from : fault.to)))) {
+                                                || (instants.contains(fault.from)
+                                                        ? call.from - SECOND >= fault.from
+                                                        : call.from - Math.max(SECOND, fault.to - fault.from)
+                                                                >= fault.to)))) {
             noise.addAll(single);
         }
     }
@@ -221,18 +244,25 @@ final class ImpactOracle {
                 .mapToLong(Call::from)
                 .max()
                 .orElse(-1);
-        long quiet = last < 0 ? 0 : firstGood(candidates, Math.max(from, last));
+        long quiet = last < 0 ? 0 : firstGood(candidates, Math.max(from, last), SECOND);
+        long proof = SECOND;
+        long previous = from;
+        for (Call call : select(candidates, call -> call.from >= from && call.from < reach && isHurt(call))) {
+            proof = Math.max(proof, 2 * (call.from - previous));
+            previous = call.from;
+        }
         long limit = firstGood(
                 candidates,
                 select(candidates, call -> call.from < reach && isHurt(call)).stream()
                         .mapToLong(Call::to)
-                        .reduce(reach, Math::max));
+                        .reduce(reach, Math::max),
+                proof);
         List<Call> more = select(candidates, call -> isHurt(call) && call.from >= reach && call.from < limit);
         return !more.isEmpty() ? reach(candidates, from, more.get(0).from + 1, next) : quiet == NEVER ? next : reach;
     }
 
-    private long firstGood(List<Call> some, long aSecondAfter) {
-        return select(some, call -> call.succeeded && !isHurt(call) && call.from - SECOND >= aSecondAfter).stream()
+    private long firstGood(List<Call> some, long after, long wait) {
+        return select(some, call -> call.succeeded && !isHurt(call) && call.from - wait >= after).stream()
                 .mapToLong(Call::from)
                 .min()
                 .orElse(NEVER);
@@ -300,6 +330,7 @@ final class ImpactOracle {
     private boolean isHurt(Call call) {
         return !noise.contains(call)
                 && (call.took() >= Math.min(slow, slowBefore)
+                        || stillSlow.contains(call)
                         || call.took() > timeout
                         || (!call.succeeded && isDecided(call)));
     }
