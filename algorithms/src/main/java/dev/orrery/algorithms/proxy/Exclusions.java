@@ -4,6 +4,7 @@ import dev.orrery.sim.Observer;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,8 +16,8 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A record of the servers that proxies have marked as down or removed. Times are true virtual nanoseconds. */
 final class Exclusions implements Observer {
@@ -87,20 +88,32 @@ final class Exclusions implements Observer {
         return !stopped.contains(server) && traffic.canServe(proxy, server);
     }
 
-    /** Describes the longest exclusion of a server that was back during a period; null if there was none. */
-    @Nullable
-    String lateReturns(long from, long to, String settings) {
-        List<Return> late = Stream.concat(returns.stream(), awaited.values().stream())
-                .filter(each -> each.overlap(from, to) > 0)
+    /** Records that an attempt failed because a server was away. A proxy may learn that, and exclude it, only after its return. */
+    void missed(NodeId proxy, NodeId server) {
+        awaited.computeIfAbsent(List.of(proxy, server), Return::new);
+        conditionsChanged(traffic.now());
+    }
+
+    /** Returns the servers that a proxy excluded at the start of a period, or for most of it, although they were back. */
+    Set<NodeId> lateDuring(long from, long to) {
+        return late().filter(each -> each.overlap(from, from + Outages.MIN_NANOS) == Outages.MIN_NANOS
+                        || 2 * each.overlap(from, to) > to - from)
+                .map(each -> each.link.get(1))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Describes each exclusion of a server that was back, in the order of time. */
+    List<String> lateReturns() {
+        return late().sorted(Comparator.comparingLong(each -> each.from))
+                .map(each -> each.link.get(1) + " from " + Durations.brief(each.from) + " to "
+                        + (each.until == Long.MAX_VALUE ? "the end" : Durations.brief(each.until))
+                        + (byProxy.size() > 1 ? " at " + each.link.get(0) : ""))
                 .toList();
-        return late.stream()
-                .max(Comparator.comparingLong(each -> each.overlap(from, to)))
-                .map(longest -> longest.link.get(1) + " was back at " + Durations.brief(longest.from) + ", but "
-                        + longest.link.get(0) + " excluded it until "
-                        + (longest.until == Long.MAX_VALUE ? "the end" : Durations.brief(longest.until))
-                        + " because of " + settings
-                        + (late.size() > 1 ? " (the longest of several such delays)" : ""))
-                .orElse(null);
+    }
+
+    private Stream<Return> late() {
+        return Stream.concat(returns.stream(), awaited.values().stream())
+                .filter(each -> each.overlap(0, traffic.now()) > 0);
     }
 
     void record(NodeId proxy, Set<NodeId> excluded, String reason, long at) {

@@ -55,8 +55,7 @@ final class Proxy implements Server {
         this.options = options;
         this.traffic = traffic;
         isHaproxy = ProxyOptions.isHaproxy(options);
-        long configured = options.get(ProxyOptions.CONNECT_TIMEOUT);
-        connectTimeout = configured == 0 ? options.get(ProxyOptions.TIMEOUT) : configured;
+        connectTimeout = ProxyOptions.connectTimeout(options);
         this.pool = pool;
         policy = new Policy(options, host);
     }
@@ -275,6 +274,9 @@ final class Proxy implements Server {
             entry.fail();
             policy.completed(server, host.clock().monotonic() - sentAt, /* succeeded= */ false);
             server.failed();
+            if (!timedOut || !entry.isConnected) {
+                pool.exclusions.missed(host.self(), server.config.node());
+            }
             long retriesLeft =
                     options.get(ProxyOptions.RETRIES) + 1 - exchange.tried().size();
             boolean isFinal = exchange.isSentOnce()
@@ -287,7 +289,10 @@ final class Proxy implements Server {
                                         ? "the server timed out"
                                         : "the server " + (entry.isConnected ? "reset" : "refused")
                                                 + " the connection"));
-            } else if (choosesAgain(retriesLeft)) {
+                return;
+            }
+            traffic.retried(server.config.node(), entry);
+            if (choosesAgain(retriesLeft)) {
                 retry(/* onSameServer= */ false);
             } else {
                 host.after(

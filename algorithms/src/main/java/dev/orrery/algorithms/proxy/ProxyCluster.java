@@ -2,6 +2,7 @@ package dev.orrery.algorithms.proxy;
 
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.BackendLoad;
@@ -14,12 +15,13 @@ import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.NodeConditions;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,26 +78,52 @@ final class ProxyCluster implements Cluster {
         return (from, to) -> {
             List<String> reasons = pool.exclusions.reasons(from, to);
             reasons.add(conditions.stopped(nodes, from, to));
-            String retried = options.get(ProxyOptions.RETRIES) > 0 ? ", and any retries added to the load" : "";
-            pool.all.stream()
-                    .map(server -> traffic.burst(server, from))
-                    .filter(burst -> !burst.isEmpty())
-                    .forEach(burst -> reasons.add(burst + retried));
-            reasons.remove("");
-            Optional.ofNullable(lateReturns(from, to)).ifPresent(reasons::add);
+            reasons.add(waitsInVain(from, to, /* isConnected= */ true));
+            reasons.add(waitsInVain(from, to, /* isConnected= */ false));
+            String released = servers(server -> traffic.retriedTogether(server, from));
+            if (!released.isEmpty()) {
+                reasons.add("the proxy retried a burst of requests that had been stuck on " + released);
+            }
+            String back = servers(pool.exclusions.lateDuring(from, to)::contains);
+            reasons.add(
+                    back.isEmpty()
+                            ? ""
+                            : stillExcluded(back + (back.contains(" ") ? " after their return" : " after its return")));
+            reasons.removeIf(String::isEmpty);
             return reasons.isEmpty() ? null : String.join("; ", reasons);
         };
     }
 
-    @Override
-    public @Nullable String lateReturns() {
-        return lateReturns(0, traffic.now());
+    /** Describes the servers that the proxy kept trying although they could not respond; empty if there were none. */
+    private String waitsInVain(long from, long to, boolean isConnected) {
+        String silent = servers(server -> traffic.keptTrying(server, from, to, isConnected));
+        long timeout = isConnected ? options.get(ProxyOptions.TIMEOUT) : ProxyOptions.connectTimeout(options);
+        return silent.isEmpty()
+                ? ""
+                : "the proxy kept sending requests to " + silent + ", and gives up on each only after its '"
+                        + (isConnected ? "timeout" : "connect-timeout") + "' of " + Durations.brief(timeout);
     }
 
-    private @Nullable String lateReturns(long from, long to) {
+    private String servers(Predicate<NodeId> condition) {
+        List<String> names =
+                pool.all.stream().filter(condition).map(NodeId::name).toList();
+        return names.isEmpty() ? "" : Counted.some(names);
+    }
+
+    @Override
+    public @Nullable String lateReturns() {
+        List<String> late = pool.exclusions.lateReturns();
+        return late.isEmpty()
+                ? null
+                : stillExcluded(late.size() == 1 ? "a server that was back" : "servers that were back") + ": "
+                        + Counted.first(6, late);
+    }
+
+    private String stillExcluded(String servers) {
         String active = "'check-interval' and 'check-rise'";
         String passive = "'fail-timeout'" + (options.get(ProxyOptions.CHECK_INTERVAL) > 0 ? ", " + active : "");
-        return pool.exclusions.lateReturns(from, to, ProxyOptions.isHaproxy(options) ? active : passive);
+        return "because of " + (ProxyOptions.isHaproxy(options) ? active : passive) + ", the proxy still excluded "
+                + servers;
     }
 
     @Override

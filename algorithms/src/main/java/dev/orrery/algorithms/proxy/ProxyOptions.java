@@ -240,4 +240,9 @@ final class ProxyOptions {
     static boolean hashes(Options options) {
         return options.get(POLICY).equals("hash");
     }
+
+    /** Returns the time in nanoseconds for which a proxy waits for a connection. */
+    static long connectTimeout(Options options) {
+        return options.get(options.get(CONNECT_TIMEOUT) == 0 ? TIMEOUT : CONNECT_TIMEOUT);
+    }
 }

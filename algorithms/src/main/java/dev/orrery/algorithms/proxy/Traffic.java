@@ -3,7 +3,7 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.NodeId;
@@ -11,7 +11,9 @@ import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,10 @@ final class Traffic implements Observer {
     private static final int WINDOWS = 40;
 
     private final Map<NodeId, List<Entry>> entries = new TreeMap<>();
+
+    /** By backend and time, the number of stuck attempts that were retried. */
+    private final Map<NodeId, NavigableMap<Long, Integer>> stuckRetries = new TreeMap<>();
+
     private @Nullable Simulation simulation;
 
     /** The record of one attempt. */
@@ -30,15 +36,23 @@ final class Traffic implements Observer {
         /** Whether the handshake succeeded. Otherwise, the backend never sees the request. */
         final boolean isConnected;
 
+        /** Whether the backend was running and reachable when the attempt started. */
+        private final boolean couldServe;
+
         private final long sentAt = now();
         private long nanos;
         private boolean hasFailed;
         private boolean isUnfinished;
         private Lookup lookup = Lookup.NONE;
 
-        private Entry(int index, boolean isConnected) {
+        private Entry(int index, boolean isConnected, boolean couldServe) {
             this.index = index;
             this.isConnected = isConnected;
+            this.couldServe = couldServe;
+        }
+
+        private boolean isStuck() {
+            return !couldServe && nanos >= Outages.MIN_NANOS;
         }
 
         void end(Lookup result) {
@@ -79,7 +93,7 @@ final class Traffic implements Observer {
     }
 
     Entry begin(NodeId proxy, NodeId backend) {
-        Entry entry = new Entry(attempts(backend), canConnect(proxy, backend));
+        Entry entry = new Entry(attempts(backend), canConnect(proxy, backend), canServe(proxy, backend));
         to(backend).add(entry);
         return entry;
     }
@@ -123,16 +137,33 @@ final class Traffic implements Observer {
                         .orElse(null));
     }
 
-    /** Describes the stuck attempts on a backend that failed together as an outage began; empty if there were none. */
-    String burst(NodeId backend, long at) {
-        long stuck = to(backend).stream()
-                .filter(entry -> entry.hasFailed
-                        && entry.nanos >= Outages.MIN_NANOS
-                        && Math.abs(entry.sentAt + entry.nanos - at) < Outages.MIN_NANOS)
-                .count();
-        return stuck < 2
-                ? ""
-                : Counted.of(stuck, "request") + " that had been stuck on " + backend + " failed together";
+    /** Returns whether proxies kept sending requests to a backend that could not respond, and waited for them, for most of a period. */
+    boolean keptTrying(NodeId backend, long from, long to, boolean isConnected) {
+        List<Entry> all = to(backend);
+        LongSummaryStatistics times =
+                all.subList(Bisection.first(all.size(), index -> all.get(index).sentAt >= from), all.size()).stream()
+                        .takeWhile(entry -> entry.sentAt <= to)
+                        .filter(entry -> entry.isStuck() && entry.isConnected == isConnected)
+                        .mapToLong(entry -> entry.sentAt)
+                        .summaryStatistics();
+        return times.getCount() > 1 && 2 * (times.getMax() - times.getMin()) > to - from;
+    }
+
+    /** Records that a failed attempt is retried. */
+    void retried(NodeId backend, Entry entry) {
+        if (entry.isStuck()) {
+            stuckRetries.computeIfAbsent(backend, first -> new TreeMap<>()).merge(now(), 1, Integer::sum);
+        }
+    }
+
+    /** Returns whether several attempts that had been stuck on a backend were retried at one moment, close to a given time. */
+    boolean retriedTogether(NodeId backend, long at) {
+        return stuckRetries
+                .getOrDefault(backend, new TreeMap<>())
+                .subMap(at - Outages.MIN_NANOS, at + Outages.MIN_NANOS)
+                .values()
+                .stream()
+                .anyMatch(count -> count > 1);
     }
 
     private static long count(List<Entry> attempts, Lookup lookup) {

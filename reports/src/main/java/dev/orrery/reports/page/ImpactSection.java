@@ -39,6 +39,10 @@ final class ImpactSection {
             frame.note(
                     "These are the worst " + MAX_PERIODS + " of " + periods + " periods. result.json has all of them.");
         }
+        result.impact().footnote(MAX_PERIODS).ifPresent(note -> frame.note("In this table, " + note + "."));
+        RunWording.partialOutages(result, MAX_OUTAGES)
+                .forEach(outage -> frame.note("Degraded: " + RunWording.partial(outage)
+                        + RunWording.faults(result, outage) + reason(outage)));
         outages.stream()
                 .sorted(Comparator.comparingLong(Outage::length).reversed())
                 .limit(MAX_OUTAGES)
@@ -50,12 +54,15 @@ final class ImpactSection {
                     } else {
                         page.text(length);
                     }
-                    page.text(RunWording.circumstances(result, outage)
-                                    + (outage.reason().isEmpty() ? "" : "; " + outage.reason()) + ".")
+                    page.text(RunWording.circumstances(result, outage) + reason(outage))
                             .close();
                 });
         if (outages.size() > MAX_OUTAGES) {
             frame.note("There were " + Format.count(outages.size(), "outage") + ".");
         }
+    }
+
+    private static String reason(Outage outage) {
+        return (outage.reason().isEmpty() ? "" : "; " + outage.reason()) + ".";
     }
 }

@@ -80,7 +80,9 @@ final class VerdictSection {
         if (failed) {
             page.command("Shrink", Reproduction.command("shrink", arguments, "--seed", seed));
         }
-        if (failed || !result.outages().isEmpty()) {
+        if (failed
+                || !result.outages().isEmpty()
+                || !result.details().partialOutages().isEmpty()) {
             page.command("Explain", Reproduction.command("explain", arguments, "--seed", seed));
         } else {
             page.command("More seeds", Reproduction.command("sweep", arguments, "--seeds", "100"));

@@ -46,4 +46,9 @@ public final class Counted {
         return String.join(", ", names.subList(0, shown))
                 + (shown < names.size() ? " and " + (names.size() - shown) + " more" : "");
     }
+
+    /** Lists up to three names as the subject of a sentence, and counts any others. */
+    public static String some(List<String> names) {
+        return names.size() <= 3 ? listed(names) : first(3, names);
+    }
 }

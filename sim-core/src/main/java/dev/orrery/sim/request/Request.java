@@ -140,6 +140,12 @@ public record Request(
         return new Request(index, client, name, key, dueAt, sentAt, time, timeout, work, how, count, arrivedAt);
     }
 
+    /** Returns this request as if another client had sent it. */
+    public Request by(String other) {
+        return new Request(
+                index, other, name, key, dueAt, sentAt, endedAt, timeout, workNanos, outcome, count, arrivedAt);
+    }
+
     /** Returns this entry as a step of a sequence for which another step is counted. It still has a latency. */
     public Request uncounted() {
         return new Request(index, client, name, key, dueAt, sentAt, endedAt, timeout, workNanos, outcome, 0, arrivedAt);

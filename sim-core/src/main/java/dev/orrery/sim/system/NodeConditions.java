@@ -136,8 +136,8 @@ public final class NodeConditions implements Observer {
     }
 
     /**
-     * Describes the nodes that were down, paused or halted for most of a period: {@code n1 was paused from 5s to 7s, n2 and n3 were down
-     * from 4s on}; empty if there were none.
+     * Describes the nodes that were down, paused or halted for most of a period: {@code n1 was paused from 5s to 7s, n2 and n3 had been
+     * down since 4s}; empty if there were none.
      */
     public String stopped(Collection<NodeId> nodes, long from, long to) {
         Map<String, List<String>> byCondition = new LinkedHashMap<>();
@@ -156,9 +156,17 @@ public final class NodeConditions implements Observer {
             });
         }
         StringJoiner stopped = new StringJoiner(", ");
-        byCondition.forEach((condition, names) ->
-                stopped.add(Counted.listed(names) + (names.size() == 1 ? " was " : " were ") + condition));
+        byCondition.forEach((condition, names) -> stopped.add(Counted.listed(names)
+                + (condition.contains(" since ") ? " had been " : names.size() == 1 ? " was " : " were ")
+                + condition));
         return stopped.toString();
+    }
+
+    /** Returns the nodes that {@link #stopped} describes. In the middle of the period, they were all stopped together. */
+    public List<NodeId> mostlyStopped(Collection<NodeId> nodes, long from, long to) {
+        return nodes.stream()
+                .filter(node -> !stopped(List.of(node), from, to).isEmpty())
+                .toList();
     }
 
     /**
@@ -178,8 +186,11 @@ public final class NodeConditions implements Observer {
                 mostlyAtMost(each -> group.stream().filter(each::isRunning).count(), quorum, begin, end);
         if (running < quorum) {
             String stopped = stopped(group, begin, end);
-            return (running == 0 ? "none" : "only " + running) + " of " + group.size() + " servers "
-                    + (running > 1 ? "were" : "was") + " running"
+            int fewest = Math.min(
+                    running, group.size() - mostlyStopped(group, begin, end).size());
+            return (fewest < running ? "at times, " : "") + (fewest == 0 ? "none" : "only " + fewest) + " of "
+                    + group.size() + " servers "
+                    + (fewest > 1 ? "were" : "was") + " running"
                     + (stopped.isEmpty() ? "" : ": " + stopped);
         }
         int part = mostlyAtMost(each -> each.largestPart(group), quorum - 1, begin, end);
@@ -227,7 +238,7 @@ public final class NodeConditions implements Observer {
 
     /** Returns the times of a period, without its end if it lasted beyond the last described nanosecond. */
     private static String span(Period period, long to) {
-        return "from " + Durations.brief(period.from())
-                + (period.to() - 1 > to ? " on" : " to " + Durations.brief(period.to()));
+        String start = Durations.brief(period.from());
+        return period.to() - 1 > to ? "since " + start : "from " + start + " to " + Durations.brief(period.to());
     }
 }

@@ -14,6 +14,7 @@ import dev.orrery.algorithms.dynamo.ring.Partitions;
 import dev.orrery.algorithms.dynamo.ring.View;
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.sim.Observer;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Disagreement;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
@@ -27,9 +28,11 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.NodeConditions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The servers and clients of one run, and their administrator. */
@@ -116,10 +119,44 @@ final class DynamoKvCluster implements Cluster {
     @Override
     public StallReason stallReason() {
         return (from, to) -> {
-            List<NodeId> then = recorder.membersAt(from);
-            List<NodeId> members = then.isEmpty() ? administrator.members() : then;
-            return conditions.withoutQuorum(members, members.size(), from, to);
+            PartitionTable table = recorder.tableAt(from);
+            List<NodeId> members = table == null ? administrator.members() : recorder.membersAt(from);
+            String missing = conditions.withoutQuorum(members, members.size(), from, to);
+            if (missing == null || table == null) {
+                return missing;
+            }
+            List<NodeId> away = new ArrayList<>(conditions.mostlyStopped(members, from, to));
+            List<NodeId> cutOff = members.stream()
+                    .filter(member -> conditions.isCutOff(member, members, members.size() / 2 + 1, from, to))
+                    .toList();
+            // Without a majority, no side of a partition stands for the ring.
+            if (!cutOff.isEmpty() && 2 * (away.size() + cutOff.size()) < members.size()) {
+                away.addAll(cutOff);
+                missing += "; " + Counted.some(cutOff.stream().map(NodeId::name).toList())
+                        + (cutOff.size() == 1 ? " was" : " were") + " partitioned from the majority";
+            }
+            return options.sloppy() ? missing : missing + withoutQuorum(table, away);
         };
+    }
+
+    /** Returns a further fact if some partitions lacked a quorum, and otherwise an empty string. */
+    private String withoutQuorum(PartitionTable table, List<NodeId> away) {
+        int quorum = Math.max(options.readQuorum(), options.writeQuorum());
+        long lacking = IntStream.range(0, table.partitions())
+                .filter(partition -> table.owners(partition).stream()
+                                .filter(owner -> !away.contains(owner))
+                                .count()
+                        < quorum)
+                .count();
+        String needed = options.readQuorum() == options.writeQuorum()
+                ? "a quorum"
+                : quorum == options.readQuorum() ? "a read" : "a write";
+        return lacking == 0
+                ? ""
+                : "; without " + (away.size() == 1 ? "it" : "these " + away.size()) + ", "
+                        + Math.max(1, Math.round(100.0 * lacking / table.partitions()))
+                        + "% of the key space lacked the " + Counted.of(quorum, "replica") + " that " + needed
+                        + " needs";
     }
 
     @Override

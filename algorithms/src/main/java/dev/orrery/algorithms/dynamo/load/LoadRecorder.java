@@ -61,13 +61,18 @@ public final class LoadRecorder implements Observer {
 
     /** Returns the members at a time in virtual nanoseconds; empty if no server ever had a view. */
     public List<NodeId> membersAt(long at) {
-        int earlier =
-                (int) changes.stream().filter(change -> change.begunAt <= at).count();
-        return tables.isEmpty()
+        PartitionTable table = tableAt(at);
+        return table == null
                 ? List.of()
-                : tables.get(earlier).view().members().stream()
-                        .map(member -> member.node())
-                        .toList();
+                : table.view().members().stream().map(member -> member.node()).toList();
+    }
+
+    /** Returns the owners at a time in virtual nanoseconds; null if no server ever had a view. */
+    public @Nullable PartitionTable tableAt(long at) {
+        return tables.isEmpty()
+                ? null
+                : tables.get((int)
+                        changes.stream().filter(change -> change.begunAt <= at).count());
     }
 
     /** The servers that are up. */

@@ -90,9 +90,9 @@ final class PeerLocksTest {
             assertEquals(before, run.count("acquire", Operation.Outcome.OK), lock.name());
             assertEquals(Outcome.FAIL, run.check("deadlock-free").outcome(), lock.name());
             assertEquals(
-                    "n5 was halted from 1s on",
+                    "n5 had been halted since 1s",
                     String.valueOf(run.cluster.stallReason().between(SECOND, 20 * SECOND))
-                            .replaceAll("from .*s on", "from 1s on"));
+                            .replaceAll("since .*s", "since 1s"));
         }
     }
 

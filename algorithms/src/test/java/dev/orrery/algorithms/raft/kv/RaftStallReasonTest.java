@@ -43,7 +43,7 @@ final class RaftStallReasonTest {
         assertEquals(
                 "no leader since 1s, when " + leader + " was the leader of term 1; only 1 of 3 servers was running: "
                         + Stream.of(leader, other).sorted().map(NodeId::name).collect(joining(" and "))
-                        + " were down from 1s on",
+                        + " had been down since 1s",
                 reason(1_100 * MS, 3 * SECOND));
     }
 
@@ -54,7 +54,8 @@ final class RaftStallReasonTest {
         run.simulation.pause(leader);
         run.simulation.runUntil(2 * SECOND);
         assertEquals(
-                leader + " was the leader of term 1; " + leader + " was paused from 1s on", reason(SECOND, 1_150 * MS));
+                leader + " was the leader of term 1; " + leader + " had been paused since 1s",
+                reason(SECOND, 1_150 * MS));
     }
 
     @Test
@@ -127,7 +128,7 @@ final class RaftStallReasonTest {
         assertTrue(
                 reason.matches(leader
                         + " was the leader of term 1; only 1 of 3 servers was running: n\\d and"
-                        + " n\\d were down from 1s on"),
+                        + " n\\d had been down since 1s"),
                 reason);
     }
 

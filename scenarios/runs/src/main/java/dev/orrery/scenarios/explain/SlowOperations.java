@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operations that waited the longest, with the servers that their clients asked, and what happened to servers meanwhile.
  *
- * @param outage the outage in which they waited; null if other operations were answered meanwhile
+ * @param outage the total or partial outage in which they waited; null if there was none
  * @param operations the slowest operations, the slowest first
  * @param events the faults, crashes, restarts and elections around it, in the order of time
  */
@@ -72,7 +72,8 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
     static SlowOperations during(Outage outage, FinishedRun run) {
         List<Operation> operations =
                 outage.operations().stream().map(run.history()::get).toList();
-        return new Finder(run).describe(outage, operations, outage.from(), outage.to());
+        long from = operations.stream().mapToLong(Operation::intendedAt).reduce(outage.from(), Math::min);
+        return new Finder(run).describe(outage, operations, from, outage.to());
     }
 
     /** Returns the slowest operations of a run that match a condition. */
@@ -105,9 +106,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
 
         SlowOperations describe(@Nullable Outage outage, List<Operation> operations, long from, long to) {
             return new SlowOperations(
-                    outage,
-                    operations.stream().map(this::waiting).toList(),
-                    events(from, to, outage == null ? activeAt(from) : outage.faults()));
+                    outage, operations.stream().map(this::waiting).toList(), events(from, to, activeAt(from)));
         }
 
         List<Operation> slowest(Stream<Operation> operations) {

@@ -4,6 +4,7 @@ import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RunDetails;
 import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.NoteCounter;
@@ -12,9 +13,12 @@ import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
+import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.ToLongFunction;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The choice of the requests that explain a missed threshold. */
@@ -27,27 +31,57 @@ final class ThresholdEvidence {
         RequestLedger ledger =
                 run.metrics(new NoteCounter()).requests(Metric.of(threshold)).ledger();
         List<Request> requests = worst(threshold, ledger, run, ablation);
-        boolean isAboutOutages = threshold.kind() == MetricKind.UNAVAILABLE || requests.isEmpty();
-        long from = isAboutOutages ? ledger.from() : requests.get(0).dueAt();
-        long until = isAboutOutages ? ledger.until() : requests.get(0).endedAt();
-        List<Request> missed =
-                threshold.kind().isShare() ? ledger.only(Request::missed).due() : List.of();
-        ToLongFunction<Outage> overlap = outage -> missed.isEmpty()
-                ? Math.min(outage.to(), until) - Math.max(outage.from(), from)
-                : missed.stream()
-                        .filter(request -> request.dueAt() < outage.to() && request.endedAt() > outage.from())
-                        .count();
-        return (part.zone().isEmpty() ? run.result().outages().stream() : ZoneOutages.in(run.result(), part.zone()))
-                .filter(outage -> threshold.f().equals(Threshold.ALL_OPERATIONS) && overlap.applyAsLong(outage) > 0)
-                // An outage whose own requests all succeeded in time explains no failure.
-                .filter(outage -> missed.isEmpty()
-                        || missed.stream()
-                                .anyMatch(request -> !request.wasSent()
-                                        || outage.operations().contains(request.index())))
-                .max(Comparator.comparingLong(overlap))
+        List<Outage> outages = part.zone().isEmpty()
+                ? run.result().outages()
+                : ZoneOutages.in(run.result(), part.zone()).toList();
+        Optional<Outage> cause;
+        if (threshold.kind() == MetricKind.UNAVAILABLE || requests.isEmpty()) {
+            cause = outages.stream()
+                    .filter(outage -> overlap(outage, ledger) > 0)
+                    .max(Comparator.comparingLong(outage -> overlap(outage, ledger)));
+        } else if (threshold.kind().isShare() || threshold.kind().isLatency()) {
+            RunDetails details = run.result().details();
+            List<Request> offending = offending(threshold, ledger);
+            List<Outage> partial = details.partialOutages().stream()
+                    .filter(outage -> part.zone().isEmpty() && 2 * overlap(outage, ledger) > outage.length())
+                    .toList();
+            cause = mainCause(
+                            outages.stream()
+                                    .filter(outage -> !details.isChanceGap(outage))
+                                    .toList(),
+                            offending)
+                    .or(() -> mainCause(partial, offending));
+        } else {
+            cause = mainCause(outages, requests);
+        }
+        return cause.filter(outage -> threshold.f().equals(Threshold.ALL_OPERATIONS))
                 .map(outage -> SlowOperations.during(outage, run))
                 .orElseGet(() -> SlowOperations.ofAll(
                         run, operation -> requests.stream().anyMatch(request -> request.index() == operation.index())));
+    }
+
+    private static long overlap(Outage outage, RequestLedger ledger) {
+        return Math.min(outage.to(), ledger.until()) - Math.max(outage.from(), ledger.from());
+    }
+
+    /** Returns the requests that count against a limit: the missed requests, or those that were slower than a latency may be. */
+    private static List<Request> offending(Threshold threshold, RequestLedger ledger) {
+        return ledger.only(request -> threshold.kind().isLatency()
+                        ? !threshold.holds(BigDecimal.valueOf(request.latency()))
+                        : request.missed())
+                .due();
+    }
+
+    /** Returns the outage in which most of some requests waited; empty unless at least half of them waited in any outage. */
+    private static Optional<Outage> mainCause(List<Outage> outages, List<Request> requests) {
+        Map<Outage, Long> waited = new LinkedHashMap<>();
+        requests.forEach(request -> outages.stream()
+                .filter(outage -> request.dueAt() < outage.to() && request.endedAt() > outage.from())
+                .max(Comparator.comparingLong(Outage::length))
+                .ifPresent(outage -> waited.merge(outage, 1L, Long::sum)));
+        return 2 * waited.values().stream().mapToLong(Long::longValue).sum() < requests.size()
+                ? Optional.empty()
+                : waited.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 
     /** Returns the failed and then the slowest requests up to a missed percentile, preferring those during a necessary fault. */

@@ -27,7 +27,7 @@ final class EarlierResults {
                 .filter(check -> check.message().startsWith("not guaranteed"))
                 .forEach(
                         check -> notGuaranteed.put(check.name(), check.message().split(": ", 2)[0]));
-        return new RunDetails(ImpactTable.NONE, overlaps, List.of(), notGuaranteed, null, List.of());
+        return new RunDetails(ImpactTable.NONE, overlaps, List.of(), notGuaranteed, null, List.of(), List.of());
     }
 
     static List<String> arguments(String reproduce) {

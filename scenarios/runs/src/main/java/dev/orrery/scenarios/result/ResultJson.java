@@ -194,7 +194,8 @@ public final class ResultJson {
                         missing.switchedOff()),
                 keys.key("notGuaranteed", RunDetails::notGuaranteed, map(TEXT), missing.notGuaranteed()),
                 keys.optional("lowerBounds", RunDetails::lowerBounds, TEXTS),
-                keys.key("unrecovered", RunDetails::unrecovered, TEXTS, missing.unrecovered()));
+                keys.key("unrecovered", RunDetails::unrecovered, TEXTS, missing.unrecovered()),
+                keys.key("partialOutages", RunDetails::partialOutages, list(OUTAGE), missing.partialOutages()));
     }
 
     private static ImpactTable impact(Keys<ImpactTable> keys) {

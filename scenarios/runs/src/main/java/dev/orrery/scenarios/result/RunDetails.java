@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param notGuaranteed the checks that only counted violations because the system's options allow them, each with the reason
  * @param lowerBounds the thresholds whose values are lower bounds; null before 0.6.0, which recorded this only for latencies
  * @param unrecovered the clients and keys that never succeeded again although others did, such as {@code key 8}
+ * @param partialOutages the times in which many requests were due that did not succeed in time, each with their percentage as its scope
  */
 @API(status = API.Status.INTERNAL)
 public record RunDetails(
@@ -26,10 +27,13 @@ public record RunDetails(
         List<String> switchedOff,
         Map<String, String> notGuaranteed,
         @Nullable List<String> lowerBounds,
-        List<String> unrecovered) {
+        List<String> unrecovered,
+        List<Outage> partialOutages) {
     /** The details of a result that recorded none. */
     public static final RunDetails NONE =
-            new RunDetails(ImpactTable.NONE, List.of(), List.of(), Map.of(), null, List.of());
+            new RunDetails(ImpactTable.NONE, List.of(), List.of(), Map.of(), null, List.of(), List.of());
+
+    private static final long MAX_CHANCE_GAP_NANOS = 1_000_000_000;
 
     /** Returns the value of a threshold that was met or missed. */
     public Measured measured(RunResult.Threshold threshold) {
@@ -48,6 +52,15 @@ public record RunDetails(
         boolean isBound = threshold.verdict() != Verdict.INCONCLUSIVE
                 && measured(threshold).atLeast();
         return (isBound ? "at least " : "") + Durations.brief(threshold.value(), threshold.limit());
+    }
+
+    /** Returns whether a total outage is only a short gap between the successes of a partial outage. */
+    public boolean isChanceGap(Outage outage) {
+        return outage.length() < MAX_CHANCE_GAP_NANOS
+                && partialOutages.stream()
+                        .anyMatch(partial -> outage.from() >= partial.from()
+                                && outage.from() < partial.to()
+                                && 5 * outage.length() < partial.length());
     }
 
     /** A time in which several nodes had an exclusive role. */

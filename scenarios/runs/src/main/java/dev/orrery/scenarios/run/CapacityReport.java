@@ -13,7 +13,6 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.request.RequestLedger;
-import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
@@ -22,7 +21,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
@@ -43,13 +41,10 @@ final class CapacityReport {
     private static final int HOT_PERCENT = 10;
 
     private static final int HOT_TIMES = 10;
-    private static final int FULL_PERCENT = 99;
-
-    /** The share of a run for which a server is busy without a pause before it counts as overloaded. */
-    private static final int OVERLOADED_PERCENT = 10;
 
     private final Scenario scenario;
     private final Simulation simulation;
+    private final Overloads overloads;
 
     private final List<Server> servers = new ArrayList<>();
     private final Map<String, Long> keys = new LinkedHashMap<>();
@@ -61,6 +56,7 @@ final class CapacityReport {
     CapacityReport(Scenario scenario, Simulation simulation) {
         this.scenario = scenario;
         this.simulation = simulation;
+        overloads = new Overloads(simulation, scenario.schedule());
 
         for (NodeId node : simulation.nodes()) {
             CpuUsage usage = simulation.cpuUsage(node);
@@ -89,11 +85,9 @@ final class CapacityReport {
     }
 
     CapacityFigures figures(RequestLedger ledger, Cluster cluster) {
-        List<String> remarks = new ArrayList<>(warmUpRemark(ledger));
-        Optional.ofNullable(cluster.lateReturns()).ifPresent(remarks::add);
         return new CapacityFigures(
-                remark(),
-                remarks,
+                NoticeableOutages.facts(remark(), cluster.lateReturns()),
+                warmUpRemark(ledger),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),
                 cluster.backends(scenario.warmUp()));
@@ -102,7 +96,7 @@ final class CapacityReport {
     /** Reports the requests of the warm-up that did not succeed in time, because no metric includes them. */
     private List<String> warmUpRemark(RequestLedger ledger) {
         RequestCounts warmUp = ledger.between(0, ledger.from()).counts();
-        long missed = warmUp.decided() - warmUp.ok();
+        long missed = warmUp.missed();
         String remark = "excludes the warm-up of " + Durations.format(scenario.warmUp()) + ", in which "
                 + Counted.of(missed, "request") + " did not succeed in time";
         return missed == 0 ? List.of() : List.of(remark);
@@ -113,21 +107,17 @@ final class CapacityReport {
         return new ServerLoad(
                 server.node().name(),
                 usage.cores(),
-                percent(usage.busyNanos(), simulation.now() * usage.cores()),
+                Overloads.percent(usage.busyNanos(), simulation.now() * usage.cores()),
                 usage.longestQueue(),
                 usage.handledMessages(),
                 usage.lostMessages());
-    }
-
-    private static int percent(long part, long whole) {
-        return whole == 0 ? 0 : (int) Math.round(100.0 * part / whole);
     }
 
     private List<HotKey> hotKeys() {
         return keys.entrySet().stream()
                 .filter(key -> 100 * key.getValue() >= HOT_PERCENT * operations
                         && key.getValue() * keys.size() >= HOT_TIMES * operations)
-                .map(key -> new HotKey(key.getKey(), percent(key.getValue(), operations)))
+                .map(key -> new HotKey(key.getKey(), Overloads.percent(key.getValue(), operations)))
                 .toList();
     }
 
@@ -137,41 +127,13 @@ final class CapacityReport {
                     ? "without 'cpu' in the scenario, a busy server is as fast as an idle one"
                     : "";
         }
-        if (!scenario.schedule().equals(Schedule.TIME)) {
-            // Other schedules hold events back, so queues grow without any load.
-            return "";
-        }
-        List<Server> overloaded = servers.stream().filter(this::isOverloaded).toList();
-        if (overloaded.isEmpty()) {
-            return "";
-        }
-        CpuUsage worst = overloaded.get(0).usage();
-        String who = overloaded.size() == 1
-                ? overloaded.get(0).node() + " was"
-                : overloaded.get(0).node() + " and " + Counted.of(overloaded.size() - 1, "other server") + " were";
-        return who + " overloaded, with up to " + Counted.of(worst.longestQueue(), "message") + " waiting for the CPU";
+        return overloads.inRun();
     }
 
     private static boolean isAboutLoad(Load load) {
         return load.clients() >= MANY_CLIENTS
                 || (load instanceof Load.Open open
                         && open.stages().stream().anyMatch(stage -> stage.rate().gap() <= SECOND / HIGH_RATE));
-    }
-
-    /** Returns whether a server lost messages, or was busy without a pause for much of the run while others waited. */
-    private boolean isOverloaded(Server server) {
-        CpuUsage usage = server.usage();
-        long full = 0;
-        for (int i = 0; i < usage.windows(); i++) {
-            full += usage.longestQueue(i) > 1 && busyPercent(usage, i) >= FULL_PERCENT ? usage.windowNanos() : 0;
-        }
-        return usage.lostMessages() > 0 || 100 * full >= OVERLOADED_PERCENT * simulation.now();
-    }
-
-    private int busyPercent(CpuUsage usage, int window) {
-        long from = window * usage.windowNanos();
-        long length = Math.min(usage.windowNanos(), simulation.now() - from);
-        return percent(usage.busyNanos(window), length * usage.cores());
     }
 
     /** Returns notices about settings of the CPU that had no effect. */
@@ -214,7 +176,7 @@ final class CapacityReport {
                         .limit(CHARTED_SERVERS)
                         .map(server -> new Exhibit.Row(
                                 server.node().name(),
-                                perWindow(server.usage(), window -> busyPercent(server.usage(), window))))
+                                perWindow(server.usage(), window -> overloads.busyPercent(server.usage(), window))))
                         .toList());
     }
 

@@ -1,18 +1,21 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestCounts;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.RetryLog;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,28 +25,85 @@ record NoticeableOutages(RequestMetrics requests, PlayedRun played) {
     /** The maximum number of operations that are listed. */
     private static final int MAX_OPERATIONS = 3;
 
+    private static final String WITH_THE_RUN = "with the run";
+
     /** Returns the outages in the order of time. */
     List<Outage> all() {
         return requests.noticeableOutages().stream().map(this::describe).toList();
     }
 
-    private Outage describe(Outages.Outage outage) {
-        List<String> active = requests.faults().stream()
-                .filter(fault -> fault.at() <= outage.from() + Outages.MIN_NANOS
-                        && (fault.at() >= outage.from() || fault.activeUntil() > outage.from()))
-                .map(ExecutedFault::id)
+    /** Returns the partial outages after the first fault, in the order of time. */
+    List<Outage> partial(ImpactTable impact) {
+        if (requests.faults().isEmpty() || impact.worstFirst().stream().allMatch(period -> period.missed() == 0)) {
+            return List.of();
+        }
+        List<Outages.Outage> known = Stream.concat(
+                        Stream.of(""), played.setup().simulation().history().zones().stream())
+                .flatMap(zone -> requests.inZone(zone).noticeableOutages().stream())
                 .toList();
+        return PartialOutages.find(
+                        requests.ledger(),
+                        requests.faults().get(0).at(),
+                        impact.periods().get(0).requests(),
+                        known)
+                .stream()
+                .map(this::describe)
+                .toList();
+    }
+
+    private Outage describe(RequestLedger own) {
+        RequestCounts counts = own.counts();
+        return new Outage(
+                own.from(),
+                own.until(),
+                Overloads.percent(counts.missed(), counts.decided()) + "% of the "
+                        + Counted.of(counts.decided(), "request"),
+                activeAt(own.from()),
+                facts(overload(own.from(), own.until()), reason(own.from(), own.until())),
+                own.until() == requests.ledger().until() ? WITH_THE_RUN : "",
+                own.due().stream()
+                        .filter(request -> request.missed() && request.wasSent())
+                        .sorted(Comparator.comparingLong(request -> -request.serviceTime()))
+                        .limit(MAX_OPERATIONS)
+                        .map(Request::index)
+                        .toList());
+    }
+
+    private Outage describe(Outages.Outage outage) {
         Turn turn = outage.answered() ? lastTurn(outage) : null;
         // After the turn the system worked again, so that would be its explanation.
-        String reason = played.setup().stallReason().between(outage.from(), turn == null ? outage.to() : turn.at() - 1);
+        String reason = reason(outage.from(), turn == null ? outage.to() : turn.at() - 1);
         return new Outage(
                 outage.from(),
                 outage.to(),
                 "",
-                active,
-                Stream.of(reason, failover(outage)).filter(Objects::nonNull).collect(Collectors.joining("; ")),
+                activeAt(outage.from()),
+                facts(overload(outage.from(), outage.to()), reason, failover(outage)),
                 end(outage, turn),
                 longest(outage));
+    }
+
+    private List<String> activeAt(long start) {
+        return requests.faults().stream()
+                .filter(fault ->
+                        fault.at() <= start + Outages.MIN_NANOS && (fault.at() >= start || fault.activeUntil() > start))
+                .map(ExecutedFault::id)
+                .toList();
+    }
+
+    private @Nullable String reason(long from, long to) {
+        return played.setup().stallReason().between(from, to);
+    }
+
+    private String overload(long from, long to) {
+        return new Overloads(
+                        played.setup().simulation(), played.setup().scenario.schedule())
+                .around(from, to);
+    }
+
+    /** Joins the facts that are known. */
+    static String facts(@Nullable String... facts) {
+        return Stream.of(facts).filter(fact -> fact != null && !fact.isEmpty()).collect(Collectors.joining("; "));
     }
 
     /** Splits an outage at its last election, and at the first request to the winner; null unless the two parts are most of the outage. */
@@ -89,8 +149,15 @@ record NoticeableOutages(RequestMetrics requests, PlayedRun played) {
 
     private String end(Outages.Outage outage, @Nullable Turn turn) {
         if (!outage.answered()) {
+            long healedAt = requests.faults().stream()
+                    .mapToLong(ExecutedFault::activeUntil)
+                    .max()
+                    .orElse(Long.MAX_VALUE);
             return outage.to() == played.setup().simulation().now()
-                    ? "with the run"
+                    ? WITH_THE_RUN
+                            + (healedAt < outage.to() - FaultPeriods.QUIET
+                                    ? ", although the last fault ended at " + Durations.brief(healedAt)
+                                    : "")
                     : "with its last request, so the recovery is unknown";
         }
         return turn == null

@@ -33,6 +33,7 @@ final class ReportFigures {
     List<LatencyFigures> latency = List.of();
     List<LatencyBreakdown> breakdown = List.of();
     List<Outage> outages = List.of();
+    List<Outage> partialOutages = List.of();
     List<String> unrecovered = List.of();
     ImpactTable impact = ImpactTable.NONE;
     List<ZoneFigures> zones = List.of();
@@ -75,6 +76,7 @@ final class ReportFigures {
         outages = new NoticeableOutages(requests, played).all();
         unrecovered = played.waiting().unrecovered(requests.waiting(), 0);
         impact = new FaultImpact(played, requests).table();
+        partialOutages = new NoticeableOutages(requests, played).partial(impact);
         zones = ClientsByZone.of(played, requests);
         attempts = AttemptFigures.of(history, played.retries(), scenario.warmUp(), end);
         messages = messages(simulation);

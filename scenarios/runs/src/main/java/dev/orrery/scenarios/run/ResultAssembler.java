@@ -157,7 +157,8 @@ final class ResultAssembler {
                 setup.options.reports() ? switchedOff(expected) : List.of(),
                 verdicts.notGuaranteed,
                 lowerBounds,
-                figures.unrecovered);
+                figures.unrecovered,
+                figures.partialOutages);
     }
 
     private Source source() {

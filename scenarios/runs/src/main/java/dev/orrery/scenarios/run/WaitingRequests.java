@@ -133,9 +133,13 @@ final class WaitingRequests {
     /** Returns the clients and keys that never succeeded again although others did, judged from a time in nanoseconds on. */
     List<String> unrecovered(List<Request> waiting, long from) {
         long timeout = setup.scenario.workload().timeout();
+        // Which of a client's concurrent requests fail is arbitrary, so its stand-ins count as the client itself.
+        List<Request> byClient = withoutLostRaces(waiting).stream()
+                .map(request -> request.by(setup.faults().principal(request.client())))
+                .toList();
         List<ScopedOutage> found =
-                ScopedOutage.find(withoutLostRaces(waiting), setup.simulation().history(), from, timeout, endedAt);
-        // A rare key or an added client may simply have had no request since the others recovered.
+                ScopedOutage.find(byClient, setup.simulation().history(), from, timeout, endedAt);
+        // A rare key may simply have had no request since the others recovered.
         long recoveredAt = found.stream()
                 .filter(each -> each.outage().answered())
                 .mapToLong(ScopedOutage::lastMissAt)

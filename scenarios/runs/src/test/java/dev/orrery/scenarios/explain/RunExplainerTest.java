@@ -11,6 +11,7 @@ import dev.orrery.scenarios.explain.Ablation.Pair;
 import dev.orrery.scenarios.explain.Ablation.Single;
 import dev.orrery.scenarios.explain.FailureProbability.Point;
 import dev.orrery.scenarios.explain.FailureProbability.Turn;
+import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class RunExplainerTest {
@@ -199,6 +201,26 @@ final class RunExplainerTest {
                 .anyMatch(request -> request.result().equals("lost: down")));
         assertTrue(slow.events().stream().anyMatch(event -> event.text().startsWith("fault f1, kill")), slow::toString);
         assertEquals(2, explanation.runs());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "system: raft-kv, workload: {name: register, rate: 100/s}, cpu: {service-time: 2ms}, warm-up: 1s | slow: {target: leader, factor: 10} | latency.p99: '< 200ms' | true",
+                "system: {name: dynamo-kv, nodes: 6}, workload: {name: mv-register, rate: 100/s} | kill: [n1, n2, n3, n4] | answered: '> 99%' | false",
+                "system: load-balancer, workload: {name: requests, rate: 150/s}, cpu: {service-time: 10ms} | kill: n1 | answered: '> 99%' | false"
+            },
+            quoteCharacter = '"')
+    void missedThresholdIsExplainedByItsLargestOutage(String system, String fault, String limit, boolean isTotal) {
+        Explanation explanation =
+                explain("{name: a, duration: 14s, %s, faults: [{%s, at: 2s, for: 5s}], thresholds: {%s}}"
+                        .formatted(system, fault, limit));
+        Outage outage = Objects.requireNonNull(
+                Objects.requireNonNull(explanation.slow()).outage());
+
+        assertEquals(isTotal, outage.isTotal(), outage::toString);
+        assertTrue(outage.length() > 3_000_000_000L, outage::toString);
     }
 
     @Test

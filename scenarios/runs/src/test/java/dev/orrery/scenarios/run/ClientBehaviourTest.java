@@ -124,7 +124,7 @@ final class ClientBehaviourTest {
         assertEquals(
                 times,
                 Pattern.compile("[\\d.]+s\\b")
-                        .matcher(result.capacity().latencyRemarks().toString())
+                        .matcher(result.capacity().remark())
                         .results()
                         .map(MatchResult::group)
                         .collect(Collectors.joining(" ")));

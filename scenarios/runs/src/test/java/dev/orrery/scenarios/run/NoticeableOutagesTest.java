@@ -218,7 +218,7 @@ class NoticeableOutagesTest {
             faults: [{pause: {target: {nodes: [c2]}}, when: {event: lock-acquired, after: 5800ms}, for: 8s}]
             """).get(0).reason();
         assertTrue(
-                reason.matches("c2 was paused from .* on, with a pending request for the lock, whose lease is 4s"),
+                reason.matches("c2 had been paused since .*, with a pending request for the lock, whose lease is 4s"),
                 reason);
     }
 

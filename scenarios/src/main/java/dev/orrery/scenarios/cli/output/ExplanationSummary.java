@@ -136,14 +136,7 @@ public final class ExplanationSummary {
     private String measured() {
         SlowOperations slow = explanation.slow();
         Outage outage = slow == null ? null : slow.outage();
-        String unavailable = outage == null
-                ? ""
-                : "no operation succeeded for "
-                        + result.impact().outage(outage.length()).text() + " starting at "
-                        + Durations.brief(outage.from())
-                        + (outage.isTotal() ? "" : " (" + outage.scope() + ")")
-                        + (outage.reason().isEmpty() ? "" : ":\n" + outage.reason())
-                        + (outage.end().isEmpty() ? "" : "\nended " + outage.end());
+        String unavailable = outage == null ? "" : describe(outage);
         return result.thresholds().stream()
                 .filter(threshold -> threshold.verdict() == Verdict.FAIL
                         && threshold.name().equals(explanation.signature().check()))
@@ -153,6 +146,17 @@ public final class ExplanationSummary {
                         outage == null
                                 ? RequestFigures.describe(result.requests().counts())
                                 : unavailable);
+    }
+
+    private String describe(Outage outage) {
+        String reason = outage.reason().isEmpty() ? "" : ":\n" + outage.reason();
+        if (result.details().partialOutages().contains(outage)) {
+            return RunWording.partial(outage) + reason;
+        }
+        return "no operation succeeded for "
+                + result.impact().outage(outage.length()).text() + " starting at "
+                + Durations.brief(outage.from()) + (outage.isTotal() ? "" : " (" + outage.scope() + ")") + reason
+                + (outage.end().isEmpty() ? "" : "\nended " + outage.end());
     }
 
     /** Adds the most loaded servers for a limit on the balance, which no waiting operation explains. */
@@ -259,6 +263,13 @@ public final class ExplanationSummary {
         ablation.pairs()
                 .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()
                         + " is necessary: the run passes if both are removed"));
+        if (explanation.slow() != null
+                && ablation.faults().stream().anyMatch(single -> !ablation.implicates(single.id()))) {
+            lines.add(
+                    INDENT
+                            + symbols.faint(
+                                    "this result also occurs without an unnecessary fault, but that fault may have its own cost"));
+        }
         if (!ablation.pairsTried()) {
             lines.add(INDENT + symbols.faint("there are too many faults to try all pairs"));
         }

@@ -28,11 +28,13 @@ import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The lines of a run's summary for what was measured: outages, requests, latency, load and faults. */
 final class MetricSummary {
@@ -43,6 +45,8 @@ final class MetricSummary {
     private static final int MAX_BACKENDS = 12;
 
     private static final int MAX_OUTAGES = 10;
+    private static final long LONG_OUTAGE_NANOS = 1_000_000_000;
+    private static final int MAX_PERIODS = 6;
 
     private static final String INDENT = TextLayout.INDENT;
 
@@ -65,7 +69,7 @@ final class MetricSummary {
         MetricSummary summary = new MetricSummary(result, symbols);
         boolean hasTable = !result.impact().worstFirst().isEmpty();
         if (hasTable) {
-            summary.addImpact(verbose ? Integer.MAX_VALUE : MAX_LISTED);
+            summary.addImpact(verbose ? Integer.MAX_VALUE : MAX_PERIODS);
         }
         boolean isBrief = !verbose
                 && hasTable
@@ -96,30 +100,53 @@ final class MetricSummary {
     private void addImpact(int maxPeriods) {
         Table table = result.impact().cells(maxPeriods);
         lines.addAll(TextLayout.table(table.columns(), table.rows(), 1));
+        result.impact().footnote(maxPeriods).ifPresent(note -> lines.add(INDENT + note));
         int omitted = result.impact().worstFirst().size() - maxPeriods;
         if (omitted > 0) {
             lines.add(INDENT + "and " + Format.count(omitted, "period") + " with less impact (-v lists all)");
         }
     }
 
-    /** Adds the longest outages. A brief one has only the last fact of its reason, because the table shows its fault. */
+    /** Adds the longest outages and partial outages. A brief outage has only the last fact of its reason, because the table shows its fault. */
     private void addOutages(int max, boolean isBrief) {
-        ZoneOutages.andOverall(result).stream()
+        List<Outage> partial = RunWording.partialOutages(result, Integer.MAX_VALUE);
+        List<Outage> total = ZoneOutages.andOverall(result).stream()
                 .sorted(Comparator.comparingLong(Outage::length).reversed())
-                .limit(max)
+                .toList();
+        Stream.concat(
+                        partial.stream().limit(max),
+                        total.stream()
+                                .limit(max)
+                                .filter(outage -> max > 1 || !result.details().isChanceGap(outage)))
                 .sorted(Comparator.comparingLong(Outage::from))
                 .forEach(outage -> {
                     String length = result.impact().outage(outage.length()).text();
                     List<String> facts = outage.reason().isEmpty()
                             ? List.of()
                             : List.of(outage.reason().split("; ", -1));
-                    if (!isBrief) {
+                    if (partial.contains(outage)) {
+                        addFigure("degraded", RunWording.partial(outage) + RunWording.faults(result, outage));
+                    } else if (!isBrief) {
                         addFigure("unavailable", length + RunWording.circumstances(result, outage));
-                        facts.forEach(fact -> addFigure("", fact));
                     } else if (!facts.isEmpty()) {
                         addFigure("unavailable", length + ": " + facts.get(facts.size() - 1));
                     }
+                    facts.stream().filter(fact -> !isBrief).forEach(fact -> addFigure("", fact));
                 });
+        LongSummaryStatistics others = Stream.concat(
+                        partial.stream().skip(max), total.stream().skip(max))
+                .mapToLong(Outage::length)
+                .summaryStatistics();
+        if (others.getMax() >= LONG_OUTAGE_NANOS) {
+            addFigure(
+                    "",
+                    "and " + Format.count(others.getCount(), "more outage") + " of up to "
+                            + Durations.brief(others.getMax()) + (max == 1 ? " (-v lists more)" : ""));
+        }
+    }
+
+    private boolean isNew(String fact) {
+        return lines.stream().noneMatch(line -> line.endsWith(fact));
     }
 
     private void addFigures(boolean isDetailed) {
@@ -135,10 +162,9 @@ final class MetricSummary {
                 ? "  (time waited: no request succeeded)"
                 : result.lock() instanceof Leadership ? "  (includes the time as a standby)" : "";
         Optional<String> latency = requests.latency(impact.operation()).map(all -> percentiles(all, impact));
-        latency.ifPresent(all -> addFigure(isLock ? impact.operation() : "latency", all + note));
-        result.capacity().latencyRemarks().stream()
-                .filter(remark -> !lines.contains(TextLayout.field("", remark)))
-                .forEach(remark -> addFigure("", remark));
+        latency.filter(all -> isDetailed || !(result.lock() instanceof Leadership))
+                .ifPresent(all -> addFigure(isLock ? impact.operation() : "latency", all + note));
+        result.capacity().latencyRemarks().forEach(remark -> addFigure("", remark));
         if (isDetailed) {
             result.latency().stream()
                     .limit(1)
@@ -233,9 +259,12 @@ final class MetricSummary {
                             .map(key -> key.key() + " (" + key.percent() + "% of operations)")
                             .collect(Collectors.joining(", ")));
         }
-        if (!capacity.remark().isEmpty()) {
-            addFigure("load", capacity.remark());
-        }
+        TextLayout.addField(
+                lines,
+                "load",
+                Stream.of(capacity.remark().split("; ", -1))
+                        .filter(fact -> !fact.isEmpty() && isNew(fact))
+                        .toList());
     }
 
     private void addBackends(CapacityFigures capacity) {
