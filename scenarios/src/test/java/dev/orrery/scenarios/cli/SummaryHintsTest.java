@@ -54,6 +54,24 @@ final class SummaryHintsTest {
                         "3s",
                         "120ms"),
                 Arguments.of(
+                        "explain",
+                        "at the time of this outage",
+                        raft + "}, warm-up: 1s, faults: [{pause: all, at: 5s, for: 2s}], thresholds: {%s}",
+                        "",
+                        "answered: '> 99%'"),
+                Arguments.of(
+                        "run",
+                        "degraded for",
+                        "system: load-balancer, workload: {name: requests, rate: 50/s}, faults: [{%s: n1, at: 2s, for: 5s}]",
+                        "kill",
+                        "stop"),
+                Arguments.of(
+                        "run",
+                        "more outage",
+                        raft + "}, faults: [{pause: all, at: 2s, for: 3s}, {pause: %s, at: 8s, for: 2s}]",
+                        "all",
+                        "follower"),
+                Arguments.of(
                         "run",
                         "stuck on n1",
                         "system: {name: load-balancer, nodes: 2}, workload: {name: requests, rate: 160/s},"

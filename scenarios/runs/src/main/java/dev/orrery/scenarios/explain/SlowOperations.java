@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -161,8 +162,9 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                     String words = trace.words(event);
                     results.put(trace.message(event), "lost: " + words.substring(words.lastIndexOf(": ") + 2));
                 } else if (trace.kind(event) == TraceKind.RECV && isClient) {
-                    Long request = unanswered.remove(trace.peer(event));
+                    Long request = requestOf(event, sent).orElse(unanswered.get(trace.peer(event)));
                     if (request != null) {
+                        unanswered.remove(trace.peer(event), request);
                         results.put(request, answer(request, event));
                     }
                 }
@@ -173,6 +175,17 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                             trace.peer(event),
                             results.getOrDefault(event, "no response while the client waited for it")))
                     .toList();
+        }
+
+        /** Returns the request to the same server that caused a response. A client may have sent that server another request since. */
+        private Optional<Long> requestOf(long response, List<Long> sent) {
+            long cause = response;
+            while (!sent.isEmpty() && cause >= sent.get(0) && !sent.contains(cause)) {
+                cause = trace.cause(cause);
+            }
+            return Optional.of(cause)
+                    .filter(request ->
+                            sent.contains(request) && trace.peer(request).equals(trace.peer(response)));
         }
 
         /** Returns a received message as it is described in the trace, without empty fields: {@code ClientReply {"status":"OK"}}. */

@@ -198,13 +198,14 @@ final class FaultImpact {
 
     private String label(Period period) {
         String end = Durations.brief(period.until);
-        boolean endsEarlier =
-                period.from < period.until && period.until < period.reach && !end.equals(Durations.brief(period.reach));
+        boolean differs = period.from < period.until
+                && period.until != period.reach
+                && !end.equals(Durations.brief(period.reach));
         String during = kinds(period.during).size() == 1
                 ? kinds(period.during).get(0) + " " + targets(period.during, /* hasRoles= */ false)
                 : Counted.first(MAX_NAMES, kinds(period.during));
         return label(period.faults)
-                + (endsEarlier ? " until " + end : "")
+                + (!differs ? "" : " until " + (period.until == Long.MAX_VALUE ? "the end" : end))
                 + (period.during.isEmpty() ? "" : ", during " + during.strip())
                 + (period.inheritsBacklog && period.during.isEmpty() ? ", while still recovering" : "")
                 + (period.isInterrupted ? ", except later rows" : "");

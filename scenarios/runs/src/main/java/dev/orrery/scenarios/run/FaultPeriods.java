@@ -179,16 +179,25 @@ final class FaultPeriods {
                 .filter(request -> request.endedAt() < firstFault)
                 .toList();
         slowBeforeFaults = before.size() < MIN_REQUESTS ? Long.MAX_VALUE : Outages.unusualWait(before);
-        long longestBefore = before.stream()
+        long usual = before.stream()
                 .mapToLong(request -> waitBy(request, firstFault))
                 .max()
                 .orElse(Long.MAX_VALUE);
+        long longestBefore = usual;
         int lastHurt = Integer.MIN_VALUE;
-        for (int i = 0; i < owners.length; i++) {
+        List<ExecutedFault> faults = metrics.faults();
+        for (int i = 0, next = 0; i < owners.length; i++) {
+            for (;
+                    next < faults.size()
+                            && faults.get(next).at() <= byDueTime.get(i).dueAt();
+                    next++) {
+                longestBefore =
+                        Math.max(usual, longestNormalWait(faults.get(next).at()));
+            }
             long wait = waitBy(byDueTime.get(i), Long.MAX_VALUE);
-            // Latencies that hover around the limit are no recovery. They must fall to half of it, or to their earlier
-            // range.
-            boolean isStillSlow = lastHurt >= i - MIN_REQUESTS && wait > longestBefore && isLong(2 * wait);
+            // Latencies that hover around the limit are no recovery, unless they did so before the fault.
+            boolean isStillSlow =
+                    lastHurt >= i - MIN_REQUESTS && wait > CLEAR_CHANGE * longestBefore && isLong(2 * wait);
             hurt.set(i, byDueTime.get(i).missed() || isLong(wait) || isStillSlow);
             lastHurt = hurt.get(i) ? i : lastHurt;
         }
@@ -207,6 +216,15 @@ final class FaultPeriods {
         if (isNoisy || losesMessages) {
             IntStream.of(single).forEach(hurt::clear);
         }
+    }
+
+    /** Returns the longest wait of the requests that were not hurt, and ended in the second before a time. */
+    private long longestNormalWait(long time) {
+        return IntStream.range(indexAt(time - QUIET), indexAt(time))
+                .filter(i -> !hurt.get(i) && byDueTime.get(i).endedAt() < time)
+                .mapToLong(i -> waitBy(byDueTime.get(i), time))
+                .max()
+                .orElse(0);
     }
 
     /** Requests can also be hurt without any fault, or by an earlier fault that is still active. */

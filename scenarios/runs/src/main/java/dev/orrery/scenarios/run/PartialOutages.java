@@ -48,8 +48,8 @@ final class PartialOutages {
                     && own.counts().missed() >= FaultPeriods.MIN_REQUESTS
                     && ImpactTable.missesClearlyMore(own.counts(), usual)
                     && known.stream()
-                            .noneMatch(outage ->
-                                    2 * (Math.min(outage.to(), to) - Math.max(outage.from(), from)) >= to - from)) {
+                            .noneMatch(outage -> 4 * (Math.min(outage.to(), to) - Math.max(outage.from(), from))
+                                    >= 3 * (to - from))) {
                 found.add(own);
             }
             first = end;

@@ -224,6 +224,25 @@ final class RunExplainerTest {
     }
 
     @Test
+    void healthyLockServerRespondsToEachRequest() {
+        Explanation explanation = explain("""
+                name: a
+                system: {name: redlock, servers: 5, options: {ttl: 3s}}
+                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
+                duration: 10s
+                faults: [{kill: holder, when: {event: lock-acquired}}]
+                """);
+
+        // The servers are still starting at 0, and a client stops waiting for its last request.
+        assertEquals(
+                List.of(),
+                Objects.requireNonNull(explanation.slow()).operations().stream()
+                        .flatMap(waiting -> waiting.requests().stream().limit(4))
+                        .filter(request -> request.at() > 0 && !request.result().startsWith("response"))
+                        .toList());
+    }
+
+    @Test
     void missedThresholdNamesTheNecessaryFault() {
         Explanation explanation = explain(MAJORITY_LOST + "thresholds: {op-latency.p99: \"< 500ms\"}\n");
         assertEquals("op-latency.p99", explanation.signature().check());

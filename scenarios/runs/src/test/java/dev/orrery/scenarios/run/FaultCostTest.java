@@ -138,6 +138,15 @@ final class FaultCostTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {10, 15, 20})
+    void delayBelowTheLimitDoesNotProlongAnotherRecovery(int delay) {
+        for (ImpactPeriod row :
+                rows(RAFT, 100, "{delay: %dms, at: 2s}, {pause: all, at: 5s, for: 1s}".formatted(delay))) {
+            assertEquals(1500, millis(row.recoveredAfter()), 700, row::toString);
+        }
+    }
+
     @Test
     void distantClientsDoNotProlongARecovery() {
         String zones = """

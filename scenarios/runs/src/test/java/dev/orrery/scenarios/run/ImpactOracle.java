@@ -167,7 +167,8 @@ final class ImpactOracle {
         for (int i = 0; i < calls.size(); i++) {
             if (2 * calls.get(i).took() >= Math.min(slow, slowBefore)
                     && !before.isEmpty()
-                    && calls.get(i).took() > percentile(before, 100)
+                    && calls.get(i).took() > 1.5 * percentile(before, 100)
+                    && calls.get(i).took() > 1.5 * percentile(normalBeforeTheLastFault(calls.get(i).from), 100)
                     && calls.subList(Math.max(0, i - 10), i).stream().anyMatch(this::isHurt)) {
                 stillSlow.add(calls.get(i));
             }
@@ -189,6 +190,14 @@ final class ImpactOracle {
                                                                 >= fault.to)))) {
             noise.addAll(single);
         }
+    }
+
+    private List<Call> normalBeforeTheLastFault(long time) {
+        long start = select(faults, fault -> fault.from <= time).stream()
+                .mapToLong(Span::from)
+                .max()
+                .orElse(0);
+        return select(calls, call -> call.from >= start - SECOND && call.to < start && !isHurt(call));
     }
 
     private boolean isKnown(List<Span> periods, int index) {

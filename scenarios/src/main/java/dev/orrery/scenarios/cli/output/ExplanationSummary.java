@@ -21,6 +21,7 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
@@ -252,27 +253,43 @@ public final class ExplanationSummary {
                             ? symbols.uncertain("interchangeable")
                             : symbols.faint("unnecessary");
             lines.add(INDENT + single.id() + INDENT + verdict + INDENT + describe(fault));
-            single.without()
-                    .forEach(rerun -> lines.add(INDENT.repeat(3) + "without it: "
-                            + (result.outcome().verdict() == Verdict.FAIL
-                                    ? symbols.of(rerun.verdict()) + " " + rerun.name()
-                                            + (rerun.name().contains(" ") ? ":" : "")
-                                    : explanation.signature().check())
-                            + " " + single.values().get(single.without().indexOf(rerun))));
+            for (int limit = 0; limit < single.without().size(); limit++) {
+                lines.add(INDENT.repeat(3) + "without it: "
+                        + describe(single.without().get(limit), single.values().get(limit)));
+            }
         }
         ablation.pairs()
                 .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()
                         + " is necessary: the run passes if both are removed"));
-        if (explanation.slow() != null
+        List<Outage> outages = ZoneOutages.andOverall(result);
+        if (outages.size() > 1
+                && ablation.faults().stream()
+                        .flatMap(single -> single.without().stream())
+                        .anyMatch(this::isAboutOneOutage)) {
+            lines.add(INDENT + "this judges only one of the run's " + Format.count(outages.size(), "outage")
+                    + ", and other faults may have caused the others");
+        } else if (explanation.slow() != null
                 && ablation.faults().stream().anyMatch(single -> !ablation.implicates(single.id()))) {
-            lines.add(
-                    INDENT
-                            + symbols.faint(
-                                    "this result also occurs without an unnecessary fault, but that fault may have its own cost"));
+            lines.add(INDENT + "this result also occurs without an unnecessary fault, but that fault may add to it");
         }
         if (!ablation.pairsTried()) {
             lines.add(INDENT + symbols.faint("there are too many faults to try all pairs"));
         }
+    }
+
+    private String describe(RunResult.Threshold rerun, String value) {
+        boolean hasFailed = result.outcome().verdict() == Verdict.FAIL;
+        String mark = hasFailed ? symbols.of(rerun.verdict()) + " " : "";
+        if (isAboutOneOutage(rerun)) {
+            return mark + MetricKind.UNAVAILABLE.word() + " " + value + " at the time of this outage";
+        }
+        return mark + rerun.name() + (rerun.name().contains(" ") ? ": " : " ") + value;
+    }
+
+    /** Returns whether a rerun's limit was narrowed to the outage that is explained, so that it is none of the scenario's own. */
+    private boolean isAboutOneOutage(RunResult.Threshold rerun) {
+        return rerun.name().startsWith(MetricKind.UNAVAILABLE.word() + " ")
+                && result.thresholds().stream().noneMatch(own -> own.name().equals(rerun.name()));
     }
 
     private String describe(int fault) {
