@@ -45,6 +45,7 @@ final class ImpactSection {
                         + RunWording.faults(result, outage) + reason(outage)));
         outages.stream()
                 .sorted(Comparator.comparingLong(Outage::length).reversed())
+                .filter(outage -> !result.details().isChanceGap(outage))
                 .limit(MAX_OUTAGES)
                 .forEach(outage -> {
                     Markup page = frame.markup().open("p", "class", "note").text("Unavailable for ");

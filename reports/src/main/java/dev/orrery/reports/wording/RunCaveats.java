@@ -78,8 +78,8 @@ public final class RunCaveats {
         String name = threshold.name();
         if (name.equals(MetricKind.UNAVAILABLE.word()) && hasPartialOutage(result)) {
             return Optional.of(RunWording.partialOutages(result, 1).stream()
-                    .map(longest -> "this limit covers only total outages, but " + RunWording.partial(longest)
-                            + ": use 'answered' to limit that")
+                    .map(longest -> "this limit covers only total outages: " + RunWording.partial(longest)
+                            + "; use 'answered' to limit that")
                     .findFirst()
                     .orElse(ONLY_TOTAL));
         }
