@@ -109,7 +109,7 @@ final class FaultPeriods {
         groupFaults(outages);
         findOtherCauses();
         for (int i = all.size() - 1; i >= 0; i--) {
-            claim(all.get(i), i == 0 ? 0 : all.get(i - 1).from);
+            claim(all.get(i), i == 0 ? 0 : all.get(i - 1).from, outages);
         }
         for (int i = 0; i < owners.length; i++) {
             Objects.requireNonNullElse(owners[i], withoutFault).requests.add(byDueTime.get(i));
@@ -243,8 +243,8 @@ final class FaultPeriods {
         }
     }
 
-    /** Gives a period the requests that no later period has, until it has ended and requests no longer fail or are slow. */
-    private void claim(Period period, long previous) {
+    /** Gives a period the requests that no later period has, until it and its outages have ended, and requests no longer fail or are slow. */
+    private void claim(Period period, long previous, List<Outage> outages) {
         int first = indexAt(period.from);
         long hurtUntil = claimInFlight(period, indexAt(previous), first);
         int nextHurt = hurt.nextSetBit(first);
@@ -253,6 +253,10 @@ final class FaultPeriods {
                         && (nextHurt < 0 || nextHurt >= indexAt(Durations.plus(period.reach, QUIET))))) {
             followRecovery(period, hurtUntil, first);
         }
+        period.reach = outages.stream()
+                .filter(outage -> period.overlaps(outage) && of(outage) == period)
+                .mapToLong(Outage::to)
+                .reduce(period.reach, Math::max);
         long takenFrom = Long.MAX_VALUE;
         for (int i = first, end = indexAt(period.reach); i < end; i++) {
             Period later = owners[i];

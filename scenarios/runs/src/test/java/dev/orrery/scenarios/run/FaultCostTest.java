@@ -170,6 +170,19 @@ final class FaultCostTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"redlock, options: {ttl: 2s}", "central-lock, options: {lease: 2s}", "raft-lock"})
+    void rowCountsEveryRequestThatWasDueInItsOutage(String lock) {
+        String system = "system: {name: " + lock + "}\nworkload: {name: critical-section, clients: 3, rate: %d/s}";
+
+        for (ImpactPeriod row : rows(system, 4, "{stop: all, at: 3s, for: 2s}")) {
+            assertTrue(
+                    requireNonNull(row.countedUntil()) - row.from()
+                            >= requireNonNull(row.outage()).nanos() - 10 * MILLI,
+                    row::toString);
+        }
+    }
+
     @Test
     void harmlessFaultDoesNotTakeTheCostOfAnActiveFault() {
         String proxies = "system: {name: load-balancer, options: {proxies: 2}}\nworkload: {name: requests, rate: %d/s}";

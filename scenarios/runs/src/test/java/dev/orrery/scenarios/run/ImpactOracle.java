@@ -107,20 +107,21 @@ final class ImpactOracle {
                                             : inFlight.contains(call)));
             List<Call> candidates =
                     select(left, call -> inFlight.contains(call) || (call.from >= period.from && call.from < next));
-            long reach = isKnown ? reach(candidates, period.from, period.to, next) : period.to;
-            List<Call> own = select(candidates, call -> call.from < reach);
+            long harm = isKnown ? reach(candidates, period.from, period.to, next) : period.to;
             long hurtUntil = Math.min(
                     next,
-                    select(own, call -> isKnown && isHurt(call)).stream()
+                    select(candidates, call -> call.from < harm && isKnown && isHurt(call)).stream()
                             .mapToLong(Call::to)
                             .reduce(period.from, Math::max));
             List<Span> earlier = periods.subList(0, i);
             List<Span> gaps = select(
                     outages,
                     gap -> gap.to > period.from
-                            && gap.from < Math.max(reach, hurtUntil)
+                            && gap.from < Math.max(harm, hurtUntil)
                             && !(isUnderWay(gap, period.from)
                                     && earlier.stream().anyMatch(other -> other.to > gap.from)));
+            long reach = gaps.stream().mapToLong(Span::to).reduce(harm, Math::max);
+            List<Call> own = select(candidates, call -> call.from < reach);
             long lastHurt =
                     select(own, this::isHurt).stream().mapToLong(Call::from).reduce(period.from, Math::max);
             long normal = select(calls, call -> call.from > lastHurt).stream()
