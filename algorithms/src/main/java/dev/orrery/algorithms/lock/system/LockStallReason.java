@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.lock.system;
 
 import dev.orrery.sim.Observer;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.exhibit.LockTerm.End;
 import dev.orrery.sim.node.NodeId;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -136,12 +138,14 @@ final class LockStallReason implements Observer, StallReason {
                 .mapToLong(term -> term.overlap(from, to))
                 .sum();
         boolean isLeaderless = hasLeaders && 2 * led <= to - from;
-        // After a lost quorum, even a short recovery prolongs the outage.
-        List<NodeId> recovering =
-                mostly(RECOVERING, noQuorum == null ? from : Math.max(from, to - MIN_WAITING_NANOS), to);
+        List<NodeId> recovering = nodes(RECOVERING, term -> term.overlap(from, to) >= MIN_NANOS);
+        // Servers can take turns, as in a rolling restart, so they are counted at one moment.
+        long middle = from + (to - from) / 2;
         List<NodeId> unavailable = servers.stream()
-                .filter(server -> recovering.contains(server)
-                        || !conditions.stopped(List.of(server), from, to).isEmpty())
+                .filter(server -> mostly(RECOVERING, middle, middle + 1).contains(server)
+                        || !conditions
+                                .stopped(List.of(server), middle, middle + 1)
+                                .isEmpty())
                 .toList();
         // A minority cannot block a lock that needs only a majority, unless it includes the leader.
         boolean serversMatter = !byMajority
@@ -157,7 +161,7 @@ final class LockStallReason implements Observer, StallReason {
             reasons.add(stopped);
         }
         if (serversMatter && !recovering.isEmpty()) {
-            reasons.add(String.join(", ", recovering.stream().map(NodeId::name).toList())
+            reasons.add(Counted.listed(recovering.stream().map(NodeId::name).toList())
                     + (recovering.size() == 1 ? " was" : " were") + " still recovering and did not grant the lock"
                     + times.clause());
         }
@@ -175,8 +179,12 @@ final class LockStallReason implements Observer, StallReason {
 
     /** Returns the nodes that had a role for most of a period. */
     private List<NodeId> mostly(String role, long from, long to) {
+        return nodes(role, term -> term.isMostOf(from, to));
+    }
+
+    private List<NodeId> nodes(String role, Predicate<Term> condition) {
         return terms.stream()
-                .filter(term -> term.role.equals(role) && term.isMostOf(from, to))
+                .filter(term -> term.role.equals(role) && condition.test(term))
                 .map(term -> term.node)
                 .distinct()
                 .toList();

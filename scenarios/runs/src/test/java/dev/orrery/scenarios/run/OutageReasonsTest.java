@@ -7,6 +7,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The reasons that systems give for outages describe the time of the outage, not what was so later or at the end of the run. */
@@ -60,6 +62,20 @@ final class OutageReasonsTest {
             }
         }
         return outages;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3s, 2", "3s, 1", "4s, 2", "5s, 3"})
+    void rollingRestartOfALockNamesEachServerThatItWaitedFor(String ttl, int secondsApart) {
+        RunResult result = FaultCostTest.run("""
+                system: {name: redlock, servers: 3, options: {ttl: %s}}
+                duration: 20s
+                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
+                faults: [{stop: n1, at: 2s, for: 1s}, {stop: n2, at: %ds, for: 1s}, {stop: n3, at: %ds, for: 1s}]
+                """.formatted(ttl, 2 + secondsApart, 2 + 2 * secondsApart), 1);
+
+        String reason = result.outages().get(0).reason();
+        assertTrue(reason.contains("n1") && reason.contains("n2"), reason);
     }
 
     @ParameterizedTest
