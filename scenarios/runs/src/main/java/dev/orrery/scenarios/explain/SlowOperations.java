@@ -162,7 +162,10 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                     String words = trace.words(event);
                     results.put(trace.message(event), "lost: " + words.substring(words.lastIndexOf(": ") + 2));
                 } else if (trace.kind(event) == TraceKind.RECV && isClient) {
-                    Long request = requestOf(event, sent).orElse(unanswered.get(trace.peer(event)));
+                    // A server that batches its work can respond without a chain of causes from the request.
+                    Long request = requestOf(event)
+                            .filter(cause -> sent.contains(cause) || operation.outcome() != Outcome.OK)
+                            .orElse(unanswered.get(trace.peer(event)));
                     if (request != null) {
                         unanswered.remove(trace.peer(event), request);
                         results.put(request, answer(request, event));
@@ -177,15 +180,13 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                     .toList();
         }
 
-        /** Returns the request to the same server that caused a response. A client may have sent that server another request since. */
-        private Optional<Long> requestOf(long response, List<Long> sent) {
-            long cause = response;
-            while (!sent.isEmpty() && cause >= sent.get(0) && !sent.contains(cause)) {
-                cause = trace.cause(cause);
-            }
-            return Optional.of(cause)
-                    .filter(request ->
-                            sent.contains(request) && trace.peer(request).equals(trace.peer(response)));
+        /** Returns the request to the same server that caused a response. It may belong to an operation that the client has given up. */
+        private Optional<Long> requestOf(long response) {
+            return Stream.iterate(response, cause -> cause >= Math.max(1, trace.first()), trace::cause)
+                    .filter(cause -> trace.kind(cause) == TraceKind.SEND
+                            && trace.node(cause).equals(trace.node(response)))
+                    .findFirst()
+                    .filter(request -> trace.peer(request).equals(trace.peer(response)));
         }
 
         /** Returns a received message as it is described in the trace, without empty fields: {@code ClientReply {"status":"OK"}}. */

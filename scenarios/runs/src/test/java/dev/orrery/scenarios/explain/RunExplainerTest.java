@@ -15,6 +15,7 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import java.math.BigDecimal;
@@ -189,6 +190,29 @@ final class RunExplainerTest {
               - kill: {target: {nodes: [n1, n2]}, restart-after: 2s}
                 at: 2s
             """;
+
+    @ParameterizedTest
+    @ValueSource(ints = {170, 175, 180, 185, 190, 200})
+    void lateResponseIsNotShownForTheClientsNextRequest(int rate) {
+        Subject overloaded = Brittle.read("""
+                name: late
+                system: {name: load-balancer, nodes: 3, options: {policy: least-connections}}
+                duration: 20s
+                cpu: {cores: 1, service-time: 10ms}
+                workload: {name: requests, rate: %d/s}
+                faults: [{slow: {target: n1, factor: 4}, at: 4s, for: 12s}, {stop: n2, at: 8s, for: 5s}]
+                """.formatted(rate));
+
+        SlowOperations slow = Objects.requireNonNull(
+                EXPLAINING.explain(overloaded, new Seed(1)).orElseThrow().slow());
+
+        assertTrue(
+                slow.operations().stream()
+                        .filter(waiting -> waiting.operation().outcome() != Outcome.OK)
+                        .flatMap(waiting -> waiting.requests().stream())
+                        .noneMatch(request -> request.result().contains("Served")),
+                slow::toString);
+    }
 
     @Test
     void outageOfAPassingRunIsExplainedByTheOperationsThatWaited() {
