@@ -10,6 +10,7 @@ import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.PlannedFault;
@@ -45,7 +46,7 @@ final class SettingWarnings {
         RequestLedger ledger = requests.ledger();
         List<FaultWarning> warnings = new ArrayList<>();
         BlockingSettings.of(setup, ledger).ifPresent(warnings::add);
-        heldBackLoad(scenario, ledger, played.clients().size())
+        heldBackLoad(scenario, requests, played.clients().size())
                 .map(warning -> scenario.thresholds().isEmpty() && (hasViolation || !waitsShow(scenario, ledger))
                         ? warning.minor()
                         : warning)
@@ -124,7 +125,8 @@ final class SettingWarnings {
     }
 
     /** Warns if busy clients delayed more than 1% of the requests, which can move the p99, or any request for its whole timeout. */
-    private static Optional<FaultWarning> heldBackLoad(Scenario scenario, RequestLedger ledger, int clients) {
+    private static Optional<FaultWarning> heldBackLoad(Scenario scenario, RequestMetrics requests, int clients) {
+        RequestLedger ledger = requests.ledger();
         WorkloadSpec workload = scenario.workload();
         boolean hasRate = workload.canBeElastic()
                 || !(workload.provider().setsOwnPace()
@@ -139,6 +141,7 @@ final class SettingWarnings {
         long due = 0;
         long held = 0;
         long longest = 0;
+        Request last = null;
         for (Request request : ledger.between(0, ledger.until()).due()) {
             long blockedUntil = isPooled ? request.sentAt() : busyUntil.getOrDefault(request.client(), 0L);
             long wait = Math.min(request.sentAt(), blockedUntil) - request.dueAt();
@@ -146,11 +149,19 @@ final class SettingWarnings {
             if (request.dueAt() >= ledger.from()) {
                 due += request.count();
                 held += wait > MIN_WAIT ? Math.max(1, request.count()) : 0;
+                last = wait > longest ? request : last;
                 longest = Math.max(longest, wait);
             }
         }
         if (100 * held <= due && longest <= workload.timeout()) {
             return Optional.empty();
+        }
+        if (last != null && wasStopped(last, requests.faults())) {
+            return Optional.of(
+                    FaultWarning.ofSetting(
+                            "workload.clients",
+                            "requests that were due at " + last.client()
+                                    + " while it was down or paused waited for its return, so they count in the latency, the success rate and the recovery"));
         }
         String what = " held the load back, and delayed " + Counted.grouped(held) + " of " + Counted.of(due, "request")
                 + " by up to " + Durations.brief(longest) + ": ";
@@ -160,6 +171,15 @@ final class SettingWarnings {
                                 POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
                         : FaultWarning.ofSetting(
                                 "workload.clients", Counted.of(clients, "client") + what + advice(scenario)));
+    }
+
+    private static boolean wasStopped(Request request, List<ExecutedFault> faults) {
+        return faults.stream()
+                .filter(fault -> Set.of("kill", "stop", "pause")
+                        .contains(fault.planned().fault().kind()))
+                .filter(fault -> fault.at() <= request.dueAt() && request.dueAt() < fault.activeUntil())
+                .flatMap(fault -> fault.nodes().stream())
+                .anyMatch(node -> node.name().equals(request.client()));
     }
 
     /** Returns whether the waits in the clients raise the median or the p99 of the latency by more than a quarter, or exceed the timeout. */

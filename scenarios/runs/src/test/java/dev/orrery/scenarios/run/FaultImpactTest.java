@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the impact table, with seed 1 unless the scenario is generated. */
@@ -100,6 +101,22 @@ final class FaultImpactTest {
 
         assertEquals(1, result.requests().counts().cancelled());
         assertEquals(0, result.requests().counts().unknown());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill: c2, true", "pause: c2, true", "pause: resource, false"})
+    void backlogIsBlamedOnAClientOnlyIfItWasStopped(String fault, boolean isBlamed) throws IOException {
+        RunResult result = run("""
+                system: redlock
+                workload: {name: critical-section, clients: 3, rate: 6/s, options: {length: 20ms}}
+                faults: [{%s, at: 1s, for: 3s}]
+                """.formatted(fault));
+
+        assertEquals(
+                List.of(isBlamed),
+                result.plan().caveats().stream()
+                        .map(warning -> warning.text().contains("c2"))
+                        .toList());
     }
 
     @Test
