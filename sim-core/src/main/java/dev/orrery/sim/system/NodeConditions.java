@@ -186,12 +186,12 @@ public final class NodeConditions implements Observer {
                 mostlyAtMost(each -> group.stream().filter(each::isRunning).count(), quorum, begin, end);
         if (running < quorum) {
             String stopped = stopped(group, begin, end);
-            int fewest = Math.min(
-                    running, group.size() - mostlyStopped(group, begin, end).size());
+            int others = group.size() - mostlyStopped(group, begin, end).size();
+            int fewest = Math.min(running, others);
             return (fewest < running ? "at times, " : "") + (fewest == 0 ? "none" : "only " + fewest) + " of "
                     + group.size() + " servers "
                     + (fewest > 1 ? "were" : "was") + " running"
-                    + (stopped.isEmpty() ? "" : ": " + stopped);
+                    + (stopped.isEmpty() ? "" : ": " + stopped + (running < others ? ", and others took turns" : ""));
         }
         int part = mostlyAtMost(each -> each.largestPart(group), quorum - 1, begin, end);
         return (part == 1 ? "no two of " : "only " + part + " of ") + group.size() + " servers could reach each other "

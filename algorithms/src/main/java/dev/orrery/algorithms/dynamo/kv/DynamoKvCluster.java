@@ -129,18 +129,20 @@ final class DynamoKvCluster implements Cluster {
             List<NodeId> cutOff = members.stream()
                     .filter(member -> conditions.isCutOff(member, members, members.size() / 2 + 1, from, to))
                     .toList();
+            String side = "";
             // Without a majority, no side of a partition stands for the ring.
             if (!cutOff.isEmpty() && 2 * (away.size() + cutOff.size()) < members.size()) {
                 away.addAll(cutOff);
+                side = " on the majority's side";
                 missing += "; " + Counted.some(cutOff.stream().map(NodeId::name).toList())
                         + (cutOff.size() == 1 ? " was" : " were") + " partitioned from the majority";
             }
-            return options.sloppy() ? missing : missing + withoutQuorum(table, away);
+            return options.sloppy() ? missing : missing + withoutQuorum(table, away, side);
         };
     }
 
     /** Returns a further fact if some partitions lacked a quorum, and otherwise an empty string. */
-    private String withoutQuorum(PartitionTable table, List<NodeId> away) {
+    private String withoutQuorum(PartitionTable table, List<NodeId> away, String side) {
         int quorum = Math.max(options.readQuorum(), options.writeQuorum());
         long lacking = IntStream.range(0, table.partitions())
                 .filter(partition -> table.owners(partition).stream()
@@ -156,7 +158,7 @@ final class DynamoKvCluster implements Cluster {
                 : "; without " + (away.size() == 1 ? "it" : "these " + away.size()) + ", "
                         + Math.max(1, Math.round(100.0 * lacking / table.partitions()))
                         + "% of the key space lacked the " + Counted.of(quorum, "replica") + " that " + needed
-                        + " needs";
+                        + " needs" + side;
     }
 
     @Override

@@ -170,7 +170,7 @@ final class LockStallReason implements Observer, StallReason {
         }
         failedHolder(from)
                 .or(() -> terms.stream()
-                        .filter(term -> term.role.equals(HOLDER) && term.isMostOf(from, to))
+                        .filter(term -> term.role.equals(HOLDER) && term.isMostOf(from, to) && !wasReplaced(term, from))
                         .reduce((lost, latest) -> latest)
                         .map(holder -> describe(holder, from, to)))
                 .ifPresentOrElse(reasons::add, () -> addStoppedClients(from, to, reasons));
@@ -188,6 +188,14 @@ final class LockStallReason implements Observer, StallReason {
                 .map(term -> term.node)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns whether another client had acquired the lock by a time, although a holder still claimed it. */
+    private boolean wasReplaced(Term holder, long time) {
+        return holders.terms().stream()
+                .anyMatch(other -> other.from() > holder.from
+                        && other.from() < time
+                        && !other.client().equals(holder.node.name()));
     }
 
     /** Describes the holder whose pause, partition or expired lease started an outage at this time, if there is one. */

@@ -89,7 +89,7 @@ final class EvidenceTest {
                         "faults: [{pause: {role: leader}, at: 1500ms, for: 2s}]")
                 .outages()
                 .toString();
-        assertTrue(outages.contains("n2 was paused"), outages);
+        assertTrue(outages.contains("n2 had been paused"), outages);
         assertFalse(outages.contains("pending"), outages);
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -76,6 +78,21 @@ final class OutageReasonsTest {
 
         String reason = result.outages().get(0).reason();
         assertTrue(reason.contains("n1") && reason.contains("n2"), reason);
+    }
+
+    @Test
+    void holderThatWasReplacedExplainsNoLaterOutage() {
+        RunResult result = FaultCostTest.run("""
+                system: {name: redlock, options: {ttl: 1s, checks-lease: false}}
+                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
+                faults: [{pause: holder, when: {event: lock-acquired}, for: 3s}]
+                """, 1);
+
+        assertEquals(
+                List.of(true, false),
+                result.outages().stream()
+                        .map(outage -> outage.reason().contains("c2"))
+                        .toList());
     }
 
     @ParameterizedTest
