@@ -238,10 +238,12 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 Math.min(limit.part().until(), ((outage.to() - run.origin()) / MILLI + 1) * MILLI));
     }
 
-    /** Returns a limit of half the longest outage at its time, or else of half the error rate if requests failed during a fault. */
+    /** Returns a limit of half the longest outage at its time, unless that outage is partial, or else of half the error rate if requests failed during a fault. */
     private static Optional<Threshold> halfOfTheWorst(RunResult result, long origin) {
-        Optional<Outage> longest =
-                ZoneOutages.andOverall(result).stream().max(Comparator.comparingLong(Outage::length));
+        Optional<Outage> longest = ZoneOutages.andOverall(result).stream()
+                .max(Comparator.comparingLong(Outage::length))
+                .filter(total -> result.details().partialOutages().stream()
+                        .allMatch(partial -> partial.length() <= total.length()));
         if (longest.isPresent()) {
             Outage outage = longest.get();
             String zone = result.zones().stream()

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.NoteCounter;
 import dev.orrery.scenarios.run.RunMetrics;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request;
@@ -72,13 +73,19 @@ final class ThresholdEvidence {
                 .due();
     }
 
-    /** Returns the outage in which most of some requests waited; empty unless at least half of them waited in any outage. */
+    /** Returns the outage in which most of some requests waited; empty unless at least half of them waited in any. The outages are in the order of time. */
     private static Optional<Outage> mainCause(List<Outage> outages, List<Request> requests) {
         Map<Outage, Long> waited = new LinkedHashMap<>();
-        requests.forEach(request -> outages.stream()
-                .filter(outage -> request.dueAt() < outage.to() && request.endedAt() > outage.from())
-                .max(Comparator.comparingLong(Outage::length))
-                .ifPresent(outage -> waited.merge(outage, 1L, Long::sum)));
+        requests.forEach(request ->
+                outages
+                        .subList(
+                                Bisection.first(
+                                        outages.size(), i -> outages.get(i).to() > request.dueAt()),
+                                outages.size())
+                        .stream()
+                        .takeWhile(outage -> request.endedAt() > outage.from())
+                        .max(Comparator.comparingLong(Outage::length))
+                        .ifPresent(outage -> waited.merge(outage, 1L, Long::sum)));
         return 2 * waited.values().stream().mapToLong(Long::longValue).sum() < requests.size()
                 ? Optional.empty()
                 : waited.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);

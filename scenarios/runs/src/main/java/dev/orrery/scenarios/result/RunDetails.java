@@ -54,12 +54,13 @@ public record RunDetails(
         return (isBound ? "at least " : "") + Durations.brief(threshold.value(), threshold.limit());
     }
 
-    /** Returns whether a total outage is only a short gap between the successes of a partial outage. */
+    /** Returns whether a total outage is only a short gap between the successes of a partial outage, without a fault of its own. */
     public boolean isChanceGap(Outage outage) {
         return outage.length() < MAX_CHANCE_GAP_NANOS
                 && partialOutages.stream()
                         .anyMatch(partial -> outage.from() >= partial.from()
                                 && outage.from() < partial.to()
+                                && partial.faults().containsAll(outage.faults())
                                 && 5 * outage.length() < partial.length());
     }
 

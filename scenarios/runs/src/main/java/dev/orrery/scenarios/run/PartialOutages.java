@@ -40,9 +40,8 @@ final class PartialOutages {
         while (first < requests.size()) {
             int end = endOfStretch(requests, first, percent);
             long from = requests.get(first).arrivedAt();
-            long to = end == requests.size()
-                    ? ledger.until()
-                    : requests.get(end - 1).arrivedAt() + 1;
+            long last = requests.get(end - 1).arrivedAt();
+            long to = end == requests.size() && ledger.until() - last <= FaultPeriods.QUIET ? ledger.until() : last + 1;
             RequestLedger own = ledger.with(requests.subList(first, end)).between(from, to);
             if (to - from >= MIN_NANOS
                     && own.counts().missed() >= FaultPeriods.MIN_REQUESTS
@@ -59,7 +58,7 @@ final class PartialOutages {
 
     /**
      * Returns the index after the request at which the missed requests most exceed a percentage, before a second passes without any. If the
-     * run ends first, it returns the number of requests. A request that is still waiting at the end may yet be missed.
+     * run ends before enough successes show a recovery, it returns the number of requests. A request that is still waiting may yet be missed.
      */
     private static int endOfStretch(List<Request> requests, int first, long percent) {
         long lastMiss = requests.get(first).arrivedAt();
@@ -79,6 +78,7 @@ final class PartialOutages {
                 last = i;
             }
         }
-        return requests.size();
+        long expectedMisses = (requests.size() - last - 1) * peak / (100L * (last - first + 1));
+        return excess < peak && expectedMisses >= FaultPeriods.MIN_REQUESTS ? last + 1 : requests.size();
     }
 }

@@ -215,6 +215,23 @@ final class RunExplainerTest {
     }
 
     @Test
+    void longPartialOutageIsExplainedRatherThanAShortTotalOutage() {
+        Explanation explanation = explain("""
+                name: both
+                system: {name: load-balancer, nodes: 4, options: {retries: 0, max-fails: 0}}
+                duration: 16s
+                workload: {name: requests, rate: 100/s}
+                faults: [{stop: [n1, n2, n3, n4], at: 2s, for: 300ms}, {stop: n1, at: 5s, for: 10s}]
+                """);
+
+        assertEquals(
+                List.of(false, true),
+                Objects.requireNonNull(explanation.ablation()).faults().stream()
+                        .map(fault -> fault.necessary())
+                        .toList());
+    }
+
+    @Test
     void outageOfAPassingRunIsExplainedByTheOperationsThatWaited() {
         Explanation explanation = explain(MAJORITY_LOST);
         SlowOperations slow = Objects.requireNonNull(explanation.slow());

@@ -139,6 +139,7 @@ final class ResultJsonTest {
                   "switchedOff": [],
                   "notGuaranteed": {},
                   "unrecovered": [],
+                  "partialOutages": [],
                   "zones": [
                     {"zone":"a","clients":1,"operations":{"ok":1,"fail":0,"info":0,"open":0},"latency":{"f":"all","count":1,"p50":2,"p90":3,"p99":4,"p999":5,"max":6,"mean":7},"outages":[]}
                   ],

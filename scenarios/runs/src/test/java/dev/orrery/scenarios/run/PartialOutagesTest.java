@@ -142,6 +142,28 @@ final class PartialOutagesTest {
                 0.1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"15100, 15.1", "15400, 15.4", "15990, 16", "17000, 16"})
+    void endJustBeforeTheEndOfTheRunIsSeen(int backAt, double end) {
+        Outage outage = partial(POOL.formatted("retries: 0, max-fails: 0", 150)
+                + "faults: [{stop: n1, at: 2s, for: %dms}]".formatted(backAt - 2000));
+
+        assertEquals(end, outage.to() / 1e9, 0.05);
+    }
+
+    @Test
+    void outageWithItsOwnFaultIsNoChanceGap() {
+        RunResult result = run(
+                        RING.formatted("", 100)
+                                + "faults: [{stop: [n1, n2], at: 2s, for: 12s}, {pause: [n3, n4, n5, n6], at: 8s, for: 900ms}]",
+                        1)
+                .result();
+
+        assertEquals(
+                List.of(false),
+                result.outages().stream().map(result.details()::isChanceGap).toList());
+    }
+
     @Test
     void countOfRunningServersAgreesWithTheirList() {
         String faults =

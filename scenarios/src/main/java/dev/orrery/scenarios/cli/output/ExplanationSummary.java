@@ -261,12 +261,13 @@ public final class ExplanationSummary {
         ablation.pairs()
                 .forEach(pair -> lines.add(INDENT + pair.one() + " or " + pair.other()
                         + " is necessary: the run passes if both are removed"));
-        List<Outage> outages = ZoneOutages.andOverall(result);
-        if (outages.size() > 1
+        int outages = ZoneOutages.andOverall(result).size()
+                + result.details().partialOutages().size();
+        if (outages > 1
                 && ablation.faults().stream()
                         .flatMap(single -> single.without().stream())
                         .anyMatch(this::isAboutOneOutage)) {
-            lines.add(INDENT + "this judges only one of the run's " + Format.count(outages.size(), "outage")
+            lines.add(INDENT + "this judges only one of the run's " + Format.count(outages, "outage")
                     + ", and other faults may have caused the others");
         } else if (explanation.slow() != null
                 && ablation.faults().stream().anyMatch(single -> !ablation.implicates(single.id()))) {
