@@ -133,12 +133,7 @@ final class FaultImpact {
                 period.zoneOutages);
     }
 
-    /** Returns the p99 without standbys, which have a longer timeout and are meant to wait; null if no other request has a latency. */
-    private @Nullable Measured p99(List<Request> all) {
-        List<Request> timed = all.stream()
-                .filter(request -> metrics.lockStep(request.name()) == null
-                        || request.timeout() <= setup.scenario.workload().timeout())
-                .toList();
+    private static @Nullable Measured p99(List<Request> timed) {
         if (timed.isEmpty()) {
             return null;
         }
