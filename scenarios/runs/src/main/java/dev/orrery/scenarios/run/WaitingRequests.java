@@ -22,6 +22,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -139,16 +140,18 @@ final class WaitingRequests {
                 .toList();
         List<ScopedOutage> found =
                 ScopedOutage.find(byClient, setup.simulation().history(), from, timeout, endedAt);
-        // A rare key may simply have had no request since the others recovered.
-        long recoveredAt = found.stream()
+        // A rare key may simply have had no request since the other keys recovered. A client's recovery says nothing
+        // about a key.
+        Function<ScopedOutage, String> kind = each -> each.scope().split(" ", 2)[0];
+        Map<String, Long> recoveredAt = new TreeMap<>();
+        found.stream()
                 .filter(each -> each.outage().answered())
-                .mapToLong(ScopedOutage::lastMissAt)
-                .max()
-                .orElse(0);
+                .forEach(each -> recoveredAt.merge(kind.apply(each), each.lastMissAt(), Math::max));
         // Larger outages may explain all failures of a smaller one, as when a healthy client asks only for dead keys.
         Set<Integer> explained = new TreeSet<>();
         return found.stream()
-                .filter(each -> each.lastsUntil(endedAt) && each.lastMissAt() - recoveredAt > timeout)
+                .filter(each -> each.lastsUntil(endedAt)
+                        && each.lastMissAt() - recoveredAt.getOrDefault(kind.apply(each), 0L) > timeout)
                 .sorted(Comparator.comparingInt(each -> -each.missed().size()))
                 .filter(each -> explained.addAll(
                         each.missed().stream().map(Request::index).toList()))
