@@ -118,9 +118,9 @@ final class AssessCommand extends Subcommand {
                 file, overrides, argument, override.configuration().voids().keySet(), real);
         Draft.check(directory(argument), OutputKind.SUMMARY, AssessmentReport.FILE, RunFolder.REPORT);
         CommandOutput output = outputOptions.of(json);
-        output.printDetail(AssessmentSummary.heading(
-                argument.subject(), real ? "real servers" : plan.product().name(), seeds(), output.symbols()));
         try (Interruption interruption = Interruption.watch()) {
+            output.printDetail(AssessmentSummary.heading(
+                    argument.subject(), real ? "real servers" : plan.product().name(), seeds(), output.symbols()));
             Assessment assessment = new Assessor(seeds(), jobs.count(), (what, runs) -> {
                         try (ProgressDisplay display = output.progress()) {
                             runs.accept(interruption.cancelling(display.ofSteps(what, 0)));

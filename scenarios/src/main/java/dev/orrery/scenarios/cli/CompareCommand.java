@@ -148,17 +148,17 @@ final class CompareCommand extends Subcommand {
         checkOptions();
         Map<Variant, ScenarioArgument> variants = variants(output);
         List<Variant> compared = List.copyOf(variants.keySet());
-        if (output.isDetailed()) {
-            output.print(List.of(ComparisonSummary.heading(compared, seeds, output.symbols())));
-            compared.stream()
-                    .flatMap(variant -> variant.subject().inputs().stream())
-                    .distinct()
-                    .forEach(note -> output.printField("input", note));
-        }
-
-        Path baseline = out.resolve(variants.values().iterator().next().folder());
-        ComparisonFolder folder = ComparisonFolder.in(baseline, compared, seeds);
         try (Interruption interruption = Interruption.watch()) {
+            if (output.isDetailed()) {
+                output.print(List.of(ComparisonSummary.heading(compared, seeds, output.symbols())));
+                compared.stream()
+                        .flatMap(variant -> variant.subject().inputs().stream())
+                        .distinct()
+                        .forEach(note -> output.printField("input", note));
+            }
+
+            Path baseline = out.resolve(variants.values().iterator().next().folder());
+            ComparisonFolder folder = ComparisonFolder.in(baseline, compared, seeds);
             Comparison comparison;
             try (ProgressDisplay display = output.progress()) {
                 Progress progress = interruption.cancelling(display.ofSteps("seeds", 0));

@@ -28,7 +28,7 @@ final class Interruption implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(Interruption::shutDown, "interruption"));
     }
 
-    /** Starts to watch for termination. */
+    /** Starts to watch for termination. Call this before printing a heading, because a user may interrupt as soon as it appears. */
     static Interruption watch() {
         Interruption interruption = new Interruption();
         WATCHING.add(interruption);

@@ -186,8 +186,8 @@ final class RunCommand extends Subcommand {
 
     private int run(SingleRun run, ScenarioArgument argument, Seed root) throws FolderException {
         RunOutput output = new RunOutput(run.output());
-        output.begin(argument.subject(), root);
         try (Interruption interruption = Interruption.watch()) {
+            output.begin(argument.subject(), root);
             ScenarioArgument ordered =
                     scheduler.apply(argument, subject -> PctEstimates.events(subject, root, interruption.progress()));
             try (RunFolder folder = run.begin(ordered, root)) {

@@ -202,16 +202,18 @@ final class SweepCommand extends Subcommand {
         folder.check();
         Part state = resume ? folder.resume(plan) : Part.begin(plan);
         CommandOutput output = outputOptions.of(json);
-        new SweepOutput(output).begin(argument.subject(), plan);
-        if (!resume && folder.earlier() > 0 && folder.earlier() < plan.range().count()) {
-            report("note: an earlier sweep already ran " + Format.count(folder.earlier()) + " of these "
-                    + Format.count(plan.range().count(), "seed") + "; use --resume to continue it");
-        }
-        if (argument.subject().scenario().schedule() instanceof Schedule.Pct pct) {
-            long chains = PctEstimates.chains(argument.subject(), new Seed(seeds.first()));
-            output.printDetail(TextLayout.INDENT + output.symbols().faint(PctGuarantee.sentence(pct, chains)));
-        }
         try (Interruption interruption = Interruption.watch()) {
+            new SweepOutput(output).begin(argument.subject(), plan);
+            if (!resume
+                    && folder.earlier() > 0
+                    && folder.earlier() < plan.range().count()) {
+                report("note: an earlier sweep already ran " + Format.count(folder.earlier()) + " of these "
+                        + Format.count(plan.range().count(), "seed") + "; use --resume to continue it");
+            }
+            if (argument.subject().scenario().schedule() instanceof Schedule.Pct pct) {
+                long chains = PctEstimates.chains(argument.subject(), new Seed(seeds.first()));
+                output.printDetail(TextLayout.INDENT + output.symbols().faint(PctGuarantee.sentence(pct, chains)));
+            }
             return run(argument, folder, state, output, interruption);
         }
     }
