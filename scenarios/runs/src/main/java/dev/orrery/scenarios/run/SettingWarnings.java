@@ -5,39 +5,27 @@ import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.OwnMetrics;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
-import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The warnings about settings, often defaults, that made a run differ from the experiment that its scenario seems to describe. */
 final class SettingWarnings {
-    /** The wait for a busy client from which a request counts as held back, in nanoseconds. */
-    private static final long MIN_WAIT = 1_000_000;
-
-    private static final String POOL = "workload.driver.max-pool-size";
-
     private SettingWarnings() {}
 
     static List<FaultWarning> of(PlayedRun played, RequestMetrics requests, Verdict verdict, boolean hasViolation) {
@@ -46,11 +34,12 @@ final class SettingWarnings {
         RequestLedger ledger = requests.ledger();
         List<FaultWarning> warnings = new ArrayList<>();
         BlockingSettings.of(setup, ledger).ifPresent(warnings::add);
-        heldBackLoad(scenario, requests, played.clients().size())
-                .map(warning -> scenario.thresholds().isEmpty() && (hasViolation || !waitsShow(scenario, ledger))
-                        ? warning.minor()
-                        : warning)
-                .ifPresent(warnings::add);
+        for (FaultWarning warning :
+                HeldBackLoad.warnings(scenario, requests, played.clients().size())) {
+            boolean isMinor =
+                    scenario.thresholds().isEmpty() && (hasViolation || !HeldBackLoad.waitsShow(scenario, ledger));
+            warnings.add(isMinor ? warning.minor() : warning);
+        }
         setup.faults().prolonged().stream()
                 .limit(1)
                 .forEach(fault -> warnings.add(FaultWarning.ofSetting(
@@ -124,76 +113,6 @@ final class SettingWarnings {
                                 + Durations.brief(servedAt) + ": to exclude them, set a longer 'warm-up'"));
     }
 
-    /** Warns if busy clients delayed more than 1% of the requests, which can move the p99, or any request for its whole timeout. */
-    private static Optional<FaultWarning> heldBackLoad(Scenario scenario, RequestMetrics requests, int clients) {
-        RequestLedger ledger = requests.ledger();
-        WorkloadSpec workload = scenario.workload();
-        boolean hasRate = workload.canBeElastic()
-                || !(workload.provider().setsOwnPace()
-                        || workload.provider().ignoredKeys().contains("rate"));
-        int pool = workload.driver().maxPoolSize();
-        boolean isPooled = pool > 0 && pool < clients;
-        boolean isLimited = isPooled || !workload.load().isElastic() || clients == Load.MAX_ELASTIC_CLIENTS;
-        if (!hasRate || !isLimited || !(workload.load() instanceof Load.Open)) {
-            return Optional.empty();
-        }
-        Map<String, Long> busyUntil = new HashMap<>();
-        long due = 0;
-        long held = 0;
-        long longest = 0;
-        Request last = null;
-        for (Request request : ledger.between(0, ledger.until()).due()) {
-            long blockedUntil = isPooled ? request.sentAt() : busyUntil.getOrDefault(request.client(), 0L);
-            long wait = Math.min(request.sentAt(), blockedUntil) - request.dueAt();
-            busyUntil.merge(request.client(), request.endedAt(), Math::max);
-            if (request.dueAt() >= ledger.from()) {
-                due += request.count();
-                held += wait > MIN_WAIT ? Math.max(1, request.count()) : 0;
-                last = wait > longest ? request : last;
-                longest = Math.max(longest, wait);
-            }
-        }
-        if (100 * held <= due && longest <= workload.timeout()) {
-            return Optional.empty();
-        }
-        if (last != null && wasStopped(last, requests.faults())) {
-            return Optional.of(
-                    FaultWarning.ofSetting(
-                            "workload.clients",
-                            "requests that were due at " + last.client()
-                                    + " while it was down or paused waited for its return, so they count in the latency, the success rate and the recovery"));
-        }
-        String what = " held the load back, and delayed " + Counted.grouped(held) + " of " + Counted.of(due, "request")
-                + " by up to " + Durations.brief(longest) + ": ";
-        return Optional.of(
-                isPooled
-                        ? FaultWarning.ofSetting(
-                                POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
-                        : FaultWarning.ofSetting(
-                                "workload.clients", Counted.of(clients, "client") + what + advice(scenario)));
-    }
-
-    private static boolean wasStopped(Request request, List<ExecutedFault> faults) {
-        return faults.stream()
-                .filter(fault -> Set.of("kill", "stop", "pause")
-                        .contains(fault.planned().fault().kind()))
-                .filter(fault -> fault.at() <= request.dueAt() && request.dueAt() < fault.activeUntil())
-                .flatMap(fault -> fault.nodes().stream())
-                .anyMatch(node -> node.name().equals(request.client()));
-    }
-
-    /** Returns whether the waits in the clients raise the median or the p99 of the latency by more than a quarter, or exceed the timeout. */
-    private static boolean waitsShow(Scenario scenario, RequestLedger ledger) {
-        LatencyDistribution with = LatencyDistribution.of(ledger.due().stream().mapToLong(Request::latency));
-        LatencyDistribution without =
-                LatencyDistribution.of(ledger.due().stream().mapToLong(Request::serviceTime));
-        return 4 * with.median() > 5 * without.median()
-                || 4 * with.quantile(0.99) > 5 * without.quantile(0.99)
-                || ledger.due().stream()
-                        .anyMatch(request -> request.sentAt() - request.dueAt()
-                                > scenario.workload().timeout());
-    }
-
     private static Optional<FaultWarning> excusedByTheHeal(PlayedRun played, RequestMetrics requests) {
         RunSetup setup = played.setup();
         Heal heal = setup.scenario.faults().heal();
@@ -207,18 +126,6 @@ final class SettingWarnings {
                         FaultWarning.ofSetting(
                                 "heal",
                                 "some clients or keys never succeeded again, perhaps because a server stayed faulty: to judge them, set 'heal.core: all'"));
-    }
-
-    private static String advice(Scenario scenario) {
-        WorkloadSpec workload = scenario.workload();
-        if (workload.zones().total() > 0) {
-            return "raise the numbers in 'workload.zones'";
-        } else if (workload.load().isElastic()) {
-            return "set a higher 'workload.clients'";
-        }
-        return workload.canBeElastic() && scenario.schedule().equals(Schedule.TIME)
-                ? "omit or raise 'workload.clients'"
-                : "each of 'workload.clients' sends one request at a time";
     }
 
     private static Optional<FaultWarning> slowWithoutCpu(Scenario scenario) {

@@ -113,10 +113,25 @@ final class FaultImpactTest {
                 """.formatted(fault));
 
         assertEquals(
-                List.of(isBlamed),
+                isBlamed,
                 result.plan().caveats().stream()
-                        .map(warning -> warning.text().contains("c2"))
-                        .toList());
+                        .anyMatch(warning -> warning.text().contains("c2")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100ms, true", "100us, false"})
+    void pausedClientHidesNoShortageOfClients(String latency, boolean isShort) throws IOException {
+        RunResult result = run("""
+                system: raft-kv
+                network: {latency: %s}
+                warm-up: 2s
+                workload: {name: register, clients: 3, rate: 9/s}
+                faults: [{pause: c2, at: 3s, for: 4s}]
+                """.formatted(latency));
+
+        assertEquals(
+                isShort ? List.of("workload.clients", "workload.rate") : List.of("workload.rate"),
+                result.plan().caveats().stream().map(warning -> warning.key()).toList());
     }
 
     @Test

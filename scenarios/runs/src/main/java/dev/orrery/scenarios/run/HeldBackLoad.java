@@ -1,0 +1,132 @@
+package dev.orrery.scenarios.run;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.schedule.Schedule;
+import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Load;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The warnings about requests that had to wait in their clients, because the clients were too few or had been stopped. */
+final class HeldBackLoad {
+    /** The wait for a busy client from which a request counts as held back, in nanoseconds. */
+    private static final long MIN_WAIT = 1_000_000;
+
+    private static final String POOL = "workload.driver.max-pool-size";
+
+    private HeldBackLoad() {}
+
+    /** The waits that have one cause. */
+    private static final class Waits {
+        long held;
+        long longest;
+        String longestAt = "";
+
+        void add(Request request, long wait) {
+            held += wait > MIN_WAIT ? Math.max(1, request.count()) : 0;
+            longestAt = wait > longest ? request.client() : longestAt;
+            longest = Math.max(longest, wait);
+        }
+
+        /** Returns whether more than 1% of the requests waited, which can move the p99, or any request for its whole timeout. */
+        boolean matter(long due, long timeout) {
+            return 100 * held > due || longest > timeout;
+        }
+    }
+
+    static List<FaultWarning> warnings(Scenario scenario, RequestMetrics requests, int clients) {
+        RequestLedger ledger = requests.ledger();
+        WorkloadSpec workload = scenario.workload();
+        boolean hasRate = workload.canBeElastic()
+                || !(workload.provider().setsOwnPace()
+                        || workload.provider().ignoredKeys().contains("rate"));
+        int pool = workload.driver().maxPoolSize();
+        boolean isPooled = pool > 0 && pool < clients;
+        boolean isLimited = isPooled || !workload.load().isElastic() || clients == Load.MAX_ELASTIC_CLIENTS;
+        if (!hasRate || !isLimited || !(workload.load() instanceof Load.Open)) {
+            return List.of();
+        }
+        Map<String, Long> busyUntil = new HashMap<>();
+        Set<String> catchingUp = new TreeSet<>();
+        Waits busy = new Waits();
+        Waits stopped = new Waits();
+        long due = 0;
+        for (Request request : ledger.between(0, ledger.until()).due()) {
+            long blockedUntil = isPooled ? request.sentAt() : busyUntil.getOrDefault(request.client(), 0L);
+            long wait = Math.min(request.sentAt(), blockedUntil) - request.dueAt();
+            busyUntil.merge(request.client(), request.endedAt(), Math::max);
+            if (wait <= MIN_WAIT) {
+                catchingUp.remove(request.client());
+            } else if (wasStopped(request, requests.faults())) {
+                catchingUp.add(request.client());
+            }
+            if (request.dueAt() >= ledger.from()) {
+                due += request.count();
+                (catchingUp.contains(request.client()) ? stopped : busy).add(request, wait);
+            }
+        }
+        List<FaultWarning> warnings = new ArrayList<>();
+        if (busy.matter(due, workload.timeout())) {
+            String what = " held the load back, and delayed " + Counted.grouped(busy.held) + " of "
+                    + Counted.of(due, "request") + " by up to " + Durations.brief(busy.longest) + ": ";
+            warnings.add(
+                    isPooled
+                            ? FaultWarning.ofSetting(
+                                    POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
+                            : FaultWarning.ofSetting(
+                                    "workload.clients", Counted.of(clients, "client") + what + advice(scenario)));
+        }
+        if (stopped.matter(due, workload.timeout())) {
+            warnings.add(
+                    FaultWarning.ofSetting(
+                            "workload.rate",
+                            "requests that were due at " + stopped.longestAt
+                                    + " while it was down or paused had to wait, so they count in the latency, the success rate and the recovery"));
+        }
+        return warnings;
+    }
+
+    private static boolean wasStopped(Request request, List<ExecutedFault> faults) {
+        return faults.stream()
+                .filter(fault -> Set.of("kill", "stop", "pause")
+                        .contains(fault.planned().fault().kind()))
+                .filter(fault -> fault.at() <= request.dueAt() && request.dueAt() < fault.activeUntil())
+                .flatMap(fault -> fault.nodes().stream())
+                .anyMatch(node -> node.name().equals(request.client()));
+    }
+
+    /** Returns whether the waits in the clients raise the median or the p99 of the latency by more than a quarter, or exceed the timeout. */
+    static boolean waitsShow(Scenario scenario, RequestLedger ledger) {
+        LatencyDistribution with = LatencyDistribution.of(ledger.due().stream().mapToLong(Request::latency));
+        LatencyDistribution without =
+                LatencyDistribution.of(ledger.due().stream().mapToLong(Request::serviceTime));
+        return 4 * with.median() > 5 * without.median()
+                || 4 * with.quantile(0.99) > 5 * without.quantile(0.99)
+                || ledger.due().stream()
+                        .anyMatch(request -> request.sentAt() - request.dueAt()
+                                > scenario.workload().timeout());
+    }
+
+    private static String advice(Scenario scenario) {
+        WorkloadSpec workload = scenario.workload();
+        if (workload.zones().total() > 0) {
+            return "raise the numbers in 'workload.zones'";
+        } else if (workload.load().isElastic()) {
+            return "set a higher 'workload.clients'";
+        }
+        return workload.canBeElastic() && scenario.schedule().equals(Schedule.TIME)
+                ? "omit or raise 'workload.clients'"
+                : "each of 'workload.clients' sends one request at a time";
+    }
+}
