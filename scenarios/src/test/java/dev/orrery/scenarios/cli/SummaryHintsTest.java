@@ -60,6 +60,19 @@ final class SummaryHintsTest {
                         "",
                         "answered: '> 99%'"),
                 Arguments.of(
+                        "explain",
+                        "only one of the run's 2 outages",
+                        raft + "}, warm-up: 1s, faults: [{pause: all, at: 2s, for: 3s}, {pause: %s, at: 8s, for: 2s}]",
+                        "all",
+                        "follower"),
+                Arguments.of(
+                        "run",
+                        "on the majority's side",
+                        "system: {name: dynamo-kv, nodes: 6}, workload: {name: mv-register, keys: 1000, rate: 100/s},"
+                                + " faults: [{%s, at: 2s, for: 6s}]",
+                        "partition: {groups: [[n1, n2], [n3, n4, n5, n6]]}",
+                        "stop: [n1, n2]"),
+                Arguments.of(
                         "run",
                         "degraded for",
                         "system: load-balancer, workload: {name: requests, rate: 50/s}, faults: [{%s: n1, at: 2s, for: 5s}]",
@@ -95,8 +108,8 @@ final class SummaryHintsTest {
             assertEquals(
                     value.equals(met),
                     out.lines()
-                            .anyMatch(line ->
-                                    line.contains(hint) && (command.equals("run") || line.contains("without it"))),
+                            .dropWhile(line -> command.equals("explain") && !line.contains("without it"))
+                            .anyMatch(line -> line.contains(hint)),
                     out);
         }
     }

@@ -80,6 +80,23 @@ final class OutageReasonsTest {
         assertTrue(reason.contains("n1") && reason.contains("n2"), reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'{stop: n2, at: 2s, for: 1s}, {stop: n3, at: 3s, for: 1s}, {stop: n4, at: 4s, for: 1s}', true",
+        "'{stop: n2, at: 2s, for: 3s}', false"
+    })
+    void reasonSaysWhetherFurtherServersTookTurns(String faults, boolean tookTurns) {
+        RunResult result = FaultCostTest.run("""
+                system: {name: raft-kv, nodes: 4}
+                duration: 8s
+                workload: {name: register, rate: 100/s}
+                faults: [{stop: n1, at: 2s, for: 3s}, %s]
+                """.formatted(faults), 1);
+
+        String reason = result.outages().get(0).reason();
+        assertEquals(tookTurns, reason.contains("took turns"), reason);
+    }
+
     @Test
     void holderThatWasReplacedExplainsNoLaterOutage() {
         RunResult result = FaultCostTest.run("""
