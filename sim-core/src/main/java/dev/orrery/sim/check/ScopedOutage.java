@@ -27,6 +27,7 @@ import java.util.stream.Stream;
  * @param chance the probability that any client or key fails so often by chance
  */
 public record ScopedOutage(String scope, Outage outage, List<Request> missed, double chance) {
+    private static final String CLIENT = "client ";
     private static final double MAX_SUSPICIOUS_CHANCE = 1e-3;
     private static final Pattern CONFLICT =
             Pattern.compile("conflict|deadlock|serializ|(another|older) transaction", Pattern.CASE_INSENSITIVE);
@@ -45,7 +46,7 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
         }
         Search search = new Search(requests, history, isMissed, from, bound, endedAt);
         List<Function<Request, Stream<String>>> dimensions = List.of(
-                request -> lostConflict(request, history) ? Stream.empty() : Stream.of("client " + request.client()),
+                request -> lostConflict(request, history) ? Stream.empty() : Stream.of(CLIENT + request.client()),
                 request -> keys(request, history).map(key -> "key " + key));
         for (Function<Request, Stream<String>> scopes : dimensions) {
             List<ScopedOutage> whole = search.among(scopes);
@@ -57,6 +58,11 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
         }
         found.sort(Comparator.comparingDouble(ScopedOutage::chance));
         return found;
+    }
+
+    /** Returns whether it affects a client, and not a key. */
+    public boolean isOfClient() {
+        return scope.startsWith(CLIENT);
     }
 
     /** Returns the time at which its last request was sent, in nanoseconds. */

@@ -141,11 +141,10 @@ final class LockStallReason implements Observer, StallReason {
         List<NodeId> recovering = nodes(RECOVERING, term -> term.overlap(from, to) >= MIN_NANOS);
         // Servers can take turns, as in a rolling restart, so they are counted at one moment.
         long middle = from + (to - from) / 2;
+        List<NodeId> down = conditions.mostlyStopped(servers, middle, middle + 1);
         List<NodeId> unavailable = servers.stream()
-                .filter(server -> mostly(RECOVERING, middle, middle + 1).contains(server)
-                        || !conditions
-                                .stopped(List.of(server), middle, middle + 1)
-                                .isEmpty())
+                .filter(server -> down.contains(server)
+                        || mostly(RECOVERING, middle, middle + 1).contains(server))
                 .toList();
         // A minority cannot block a lock that needs only a majority, unless it includes the leader.
         boolean serversMatter = !byMajority
@@ -190,7 +189,7 @@ final class LockStallReason implements Observer, StallReason {
                 .toList();
     }
 
-    /** Returns whether another client had acquired the lock by a time, although a holder still claimed it. */
+    /** Returns whether another client had acquired the lock by a time, although a holder still claimed it. A cluster has one lock. */
     private boolean wasReplaced(Term holder, long time) {
         return holders.terms().stream()
                 .anyMatch(other -> other.from() > holder.from

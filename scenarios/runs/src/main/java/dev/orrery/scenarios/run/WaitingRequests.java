@@ -22,7 +22,6 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -142,16 +141,15 @@ final class WaitingRequests {
                 ScopedOutage.find(byClient, setup.simulation().history(), from, timeout, endedAt);
         // A rare key may simply have had no request since the other keys recovered. A client's recovery says nothing
         // about a key.
-        Function<ScopedOutage, String> kind = each -> each.scope().split(" ", 2)[0];
-        Map<String, Long> recoveredAt = new TreeMap<>();
+        Map<Boolean, Long> recoveredAt = new TreeMap<>();
         found.stream()
                 .filter(each -> each.outage().answered())
-                .forEach(each -> recoveredAt.merge(kind.apply(each), each.lastMissAt(), Math::max));
+                .forEach(each -> recoveredAt.merge(each.isOfClient(), each.lastMissAt(), Math::max));
         // Larger outages may explain all failures of a smaller one, as when a healthy client asks only for dead keys.
         Set<Integer> explained = new TreeSet<>();
         return found.stream()
                 .filter(each -> each.lastsUntil(endedAt)
-                        && each.lastMissAt() - recoveredAt.getOrDefault(kind.apply(each), 0L) > timeout)
+                        && each.lastMissAt() - recoveredAt.getOrDefault(each.isOfClient(), 0L) > timeout)
                 .sorted(Comparator.comparingInt(each -> -each.missed().size()))
                 .filter(each -> explained.addAll(
                         each.missed().stream().map(Request::index).toList()))
