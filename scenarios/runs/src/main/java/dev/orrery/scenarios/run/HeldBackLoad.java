@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /** The warnings about requests that had to wait in their clients, because the clients were too few or had been stopped. */
 final class HeldBackLoad {
@@ -45,6 +44,23 @@ final class HeldBackLoad {
         }
     }
 
+    /** The requests that a client has to catch up on after it was stopped. Times are in nanoseconds. */
+    private static final class Backlog {
+        long until = -1;
+        long longestWait;
+
+        /** Adds the next request, and returns whether the backlog explains its wait. Waits that keep growing show a shortage of clients. */
+        boolean explains(Request request, long wait, boolean wasDueWhileStopped) {
+            if (wasDueWhileStopped) {
+                longestWait = Math.max(longestWait, wait);
+            } else if (request.dueAt() > until) {
+                return false;
+            }
+            until = Math.max(until, request.endedAt());
+            return wait <= longestWait;
+        }
+    }
+
     static List<FaultWarning> warnings(Scenario scenario, RequestMetrics requests, int clients) {
         RequestLedger ledger = requests.ledger();
         WorkloadSpec workload = scenario.workload();
@@ -58,7 +74,7 @@ final class HeldBackLoad {
             return List.of();
         }
         Map<String, Long> busyUntil = new HashMap<>();
-        Set<String> catchingUp = new TreeSet<>();
+        Map<String, Backlog> backlogs = new HashMap<>();
         Waits busy = new Waits();
         Waits stopped = new Waits();
         long due = 0;
@@ -66,14 +82,11 @@ final class HeldBackLoad {
             long blockedUntil = isPooled ? request.sentAt() : busyUntil.getOrDefault(request.client(), 0L);
             long wait = Math.min(request.sentAt(), blockedUntil) - request.dueAt();
             busyUntil.merge(request.client(), request.endedAt(), Math::max);
-            if (wait <= MIN_WAIT) {
-                catchingUp.remove(request.client());
-            } else if (wasStopped(request, requests.faults())) {
-                catchingUp.add(request.client());
-            }
+            boolean isDueToStop = backlogs.computeIfAbsent(request.client(), client -> new Backlog())
+                    .explains(request, wait, wait > MIN_WAIT && wasStopped(request, requests.faults()));
             if (request.dueAt() >= ledger.from()) {
                 due += request.count();
-                (catchingUp.contains(request.client()) ? stopped : busy).add(request, wait);
+                (isDueToStop ? stopped : busy).add(request, wait);
             }
         }
         List<FaultWarning> warnings = new ArrayList<>();

@@ -119,15 +119,15 @@ final class FaultImpactTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100ms, true", "100us, false"})
-    void pausedClientHidesNoShortageOfClients(String latency, boolean isShort) throws IOException {
+    @CsvSource({"100ms, 1, true", "100ms, 3, true", "100us, 1, false", "100us, 3, false"})
+    void pausedClientHidesNoShortageOfClients(String latency, int clients, boolean isShort) throws IOException {
         RunResult result = run("""
                 system: raft-kv
                 network: {latency: %s}
                 warm-up: 2s
-                workload: {name: register, clients: 3, rate: 9/s}
-                faults: [{pause: c2, at: 3s, for: 4s}]
-                """.formatted(latency));
+                workload: {name: register, clients: %d, rate: 12/s}
+                faults: [{pause: c1, at: 2500ms, for: 1500ms}]
+                """.formatted(latency, clients));
 
         assertEquals(
                 isShort ? List.of("workload.clients", "workload.rate") : List.of("workload.rate"),
