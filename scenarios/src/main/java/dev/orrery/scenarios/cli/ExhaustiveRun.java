@@ -42,9 +42,10 @@ record ExhaustiveRun(
     int run(Reproduction reproduction, boolean charts) throws FolderException {
         Subject subject = argument.subject();
         Model model = ScenarioSearch.model(subject, seed, options.extent(), options.withoutSymmetry());
-        try (RunFolder folder = RunFolder.begin(base, argument.folder(), seed, subject.text())) {
+        try (Interruption interruption = Interruption.watch();
+                RunFolder folder = RunFolder.begin(base, argument.folder(), seed, subject.text())) {
             new RunOutput(output).begin(subject, seed);
-            ScenarioSearch search = explore(model);
+            ScenarioSearch search = explore(model, interruption);
             PathTrace trace = save(search, reproduction, folder, charts);
             print(search, trace, reproduction, folder);
             return ExitCode.of(search.verdict(), search.found().ending() == Ending.INTERRUPTED);
@@ -90,9 +91,8 @@ record ExhaustiveRun(
         }
     }
 
-    private ScenarioSearch explore(Model model) {
-        try (Interruption interruption = Interruption.watch();
-                ProgressDisplay display = output.progress()) {
+    private ScenarioSearch explore(Model model, Interruption interruption) {
+        try (ProgressDisplay display = output.progress()) {
             return ScenarioSearch.run(
                     argument.subject(),
                     model,

@@ -211,8 +211,10 @@ final class SweepCommand extends Subcommand {
                         + Format.count(plan.range().count(), "seed") + "; use --resume to continue it");
             }
             if (argument.subject().scenario().schedule() instanceof Schedule.Pct pct) {
-                long chains = PctEstimates.chains(argument.subject(), new Seed(seeds.first()));
-                output.printDetail(TextLayout.INDENT + output.symbols().faint(PctGuarantee.sentence(pct, chains)));
+                long chains = PctEstimates.chains(argument.subject(), new Seed(seeds.first()), interruption.progress());
+                if (!interruption.isRequested()) {
+                    output.printDetail(TextLayout.INDENT + output.symbols().faint(PctGuarantee.sentence(pct, chains)));
+                }
             }
             return run(argument, folder, state, output, interruption);
         }

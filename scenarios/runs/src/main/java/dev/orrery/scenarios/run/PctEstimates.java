@@ -16,7 +16,10 @@ public final class PctEstimates {
     }
 
     /** Counts the causal chains of a run whose scheduler is PCT. */
-    public static long chains(Subject subject, Seed seed) {
-        return Runs.run(subject, seed, RunOptions.LEAN).result().scheduler().chains();
+    public static long chains(Subject subject, Seed seed, Progress progress) {
+        return Runs.run(subject, seed, RunOptions.LEAN.progress(progress))
+                .result()
+                .scheduler()
+                .chains();
     }
 }
