@@ -61,7 +61,7 @@ final class SummaryHintsTest {
                         "answered: '> 99%'"),
                 Arguments.of(
                         "explain",
-                        "only one of the run's 2 outages",
+                        "only one of the run's outages",
                         raft + "}, warm-up: 1s, faults: [{pause: all, at: 2s, for: 3s}, {pause: %s, at: 8s, for: 2s}]",
                         "all",
                         "follower"),

@@ -267,8 +267,8 @@ public final class ExplanationSummary {
                 && ablation.faults().stream()
                         .flatMap(single -> single.without().stream())
                         .anyMatch(this::isAboutOneOutage)) {
-            lines.add(INDENT + "this judges only one of the run's " + Format.count(outages, "outage")
-                    + ", and other faults may have caused the others");
+            lines.add(
+                    INDENT + "this judges only one of the run's outages, and other faults may have caused the others");
         } else if (explanation.slow() != null
                 && ablation.faults().stream().anyMatch(single -> !ablation.implicates(single.id()))) {
             lines.add(INDENT + "this result also occurs without an unnecessary fault, but that fault may add to it");
