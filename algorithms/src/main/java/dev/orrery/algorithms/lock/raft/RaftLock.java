@@ -13,6 +13,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.time.Durations;
 import java.util.List;
 
 /** The system {@code raft-lock}. */
@@ -51,12 +52,22 @@ public final class RaftLock extends ReplicatedLock {
     }
 
     @Override
+    protected long detectionNanos(Options options) {
+        long tick = tick(options);
+        return Durations.plus(TableClock.slack(tick), tick);
+    }
+
+    private static long tick(Options options) {
+        return LeaseOptions.renewedLease(options).checkInterval(options.get(LeaseOptions.EXPIRY_INTERVAL));
+    }
+
+    @Override
     protected LockAlgorithm algorithm(List<NodeId> servers, Options options, long retryNanos, LockRules rules) {
         Lease lease = LeaseOptions.renewedLease(options);
         long poll = options.get(POLL);
         int permits = options.get(PERMITS).intValue();
         long delay = options.get(LeaseOptions.LOCK_DELAY);
-        long tick = lease.checkInterval(options.get(LeaseOptions.EXPIRY_INTERVAL));
+        long tick = tick(options);
         RaftRoster roster = new RaftRoster(servers);
         return new LockAlgorithm() {
             @Override

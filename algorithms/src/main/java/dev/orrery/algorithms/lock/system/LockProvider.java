@@ -150,6 +150,12 @@ public abstract class LockProvider implements SystemProvider {
         return LockChecks.all();
     }
 
+    /** Returns the longest time for which servers keep a session beyond its lease, in nanoseconds. */
+    @API(status = API.Status.INTERNAL)
+    protected long detectionNanos(Options options) {
+        return 0;
+    }
+
     @Override
     public final Cluster cluster(List<NodeId> servers, Options options) {
         String objection = objection(servers.size(), options);
@@ -167,7 +173,7 @@ public abstract class LockProvider implements SystemProvider {
                 retry,
                 rules,
                 options.get(CHECKS_LEASE) ? rules : LockMutants.unchecked(),
-                LeaseTimes.of(options),
+                LeaseTimes.of(options, detectionNanos(options)),
                 needsMajority(locking.size(), options));
     }
 

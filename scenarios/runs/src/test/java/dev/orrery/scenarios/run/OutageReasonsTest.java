@@ -97,6 +97,33 @@ final class OutageReasonsTest {
         assertEquals(tookTurns, reason.contains("took turns"), reason);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "raft-lock, lease: 10s",
+        "raft-lock, lease: 4s",
+        "raft-lock, 'lease: 4s, expiry-interval: 2s'",
+        "raft-lock, 'lease: 4s, lock-delay: 3s'",
+        "raft-lease-lock, lease: 10s",
+        "central-lock, lease: 10s",
+        "redlock, ttl: 10s"
+    })
+    void timesInTheReasonAddUpToADeadHoldersOutage(String system, String options) {
+        Outage outage =
+                FaultCostTest.run("""
+                system: {name: %s, options: {%s}}
+                duration: 20s
+                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
+                faults: [{kill: holder, when: {event: lock-acquired}}]
+                """.formatted(system, options), 1).outages().get(0);
+
+        double stated = Pattern.compile("([0-9.]+)s\\b")
+                .matcher(outage.reason().substring(outage.reason().indexOf("lease")))
+                .results()
+                .mapToDouble(time -> Double.parseDouble(time.group(1)))
+                .sum();
+        assertEquals(stated, outage.length() / 1e9, stated / 8, outage::toString);
+    }
+
     @Test
     void holderThatWasReplacedExplainsNoLaterOutage() {
         RunResult result = FaultCostTest.run("""
