@@ -93,7 +93,11 @@ final class FaultImpact {
         // An outage starts with the last response, which can be shortly before its fault.
         long untilItsEnd = outage.to() - Math.min(period.from, outage.from());
         if (recovery != null && untilItsEnd >= recovery.nanos()) {
-            period.recovery = new Measured(untilItsEnd, recovery.atLeast() || length.atLeast());
+            // If a success ended it, only its start is uncertain.
+            boolean isEndOpen = length.atLeast()
+                    && period.requests.stream()
+                            .noneMatch(request -> request.succeeded() && request.endedAt() == outage.to());
+            period.recovery = new Measured(untilItsEnd, recovery.atLeast() || isEndOpen);
         }
     }
 
