@@ -61,7 +61,7 @@ final class HeldBackLoad {
         }
     }
 
-    static List<FaultWarning> warnings(Scenario scenario, RequestMetrics requests, int clients) {
+    static List<FaultWarning> warnings(Scenario scenario, RequestMetrics requests, int clients, boolean hasViolation) {
         RequestLedger ledger = requests.ledger();
         WorkloadSpec workload = scenario.workload();
         boolean hasRate = workload.canBeElastic()
@@ -90,22 +90,23 @@ final class HeldBackLoad {
             }
         }
         List<FaultWarning> warnings = new ArrayList<>();
+        boolean hasLimits = !scenario.thresholds().isEmpty();
         if (busy.matter(due, workload.timeout())) {
             String what = " held the load back, and delayed " + Counted.grouped(busy.held) + " of "
                     + Counted.of(due, "request") + " by up to " + Durations.brief(busy.longest) + ": ";
-            warnings.add(
-                    isPooled
-                            ? FaultWarning.ofSetting(
-                                    POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
-                            : FaultWarning.ofSetting(
-                                    "workload.clients", Counted.of(clients, "client") + what + advice(scenario)));
+            FaultWarning shortage = isPooled
+                    ? FaultWarning.ofSetting(
+                            POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
+                    : FaultWarning.ofSetting(
+                            "workload.clients", Counted.of(clients, "client") + what + advice(scenario));
+            warnings.add(hasLimits || (!hasViolation && waitsShow(scenario, ledger)) ? shortage : shortage.minor());
         }
         if (stopped.matter(due, workload.timeout())) {
-            warnings.add(
-                    FaultWarning.ofSetting(
-                            "workload.rate",
-                            "requests that were due at " + stopped.longestAt
-                                    + " while it was down or paused had to wait, so they count in the latency, the success rate and the recovery"));
+            FaultWarning backlog = FaultWarning.ofSetting(
+                    "workload.rate",
+                    "requests that were due at " + stopped.longestAt
+                            + " while it was down or paused had to wait, so they count in the latency, the success rate and the recovery");
+            warnings.add(hasLimits || waitsShow(scenario, ledger) ? backlog : backlog.minor());
         }
         return warnings;
     }
@@ -120,7 +121,7 @@ final class HeldBackLoad {
     }
 
     /** Returns whether the waits in the clients raise the median or the p99 of the latency by more than a quarter, or exceed the timeout. */
-    static boolean waitsShow(Scenario scenario, RequestLedger ledger) {
+    private static boolean waitsShow(Scenario scenario, RequestLedger ledger) {
         LatencyDistribution with = LatencyDistribution.of(ledger.due().stream().mapToLong(Request::latency));
         LatencyDistribution without =
                 LatencyDistribution.of(ledger.due().stream().mapToLong(Request::serviceTime));

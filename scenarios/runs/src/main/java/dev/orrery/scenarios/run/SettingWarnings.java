@@ -34,12 +34,8 @@ final class SettingWarnings {
         RequestLedger ledger = requests.ledger();
         List<FaultWarning> warnings = new ArrayList<>();
         BlockingSettings.of(setup, ledger).ifPresent(warnings::add);
-        for (FaultWarning warning :
-                HeldBackLoad.warnings(scenario, requests, played.clients().size())) {
-            boolean isMinor =
-                    scenario.thresholds().isEmpty() && (hasViolation || !HeldBackLoad.waitsShow(scenario, ledger));
-            warnings.add(isMinor ? warning.minor() : warning);
-        }
+        warnings.addAll(
+                HeldBackLoad.warnings(scenario, requests, played.clients().size(), hasViolation));
         setup.faults().prolonged().stream()
                 .limit(1)
                 .forEach(fault -> warnings.add(FaultWarning.ofSetting(

@@ -134,6 +134,33 @@ final class FaultImpactTest {
                 result.plan().caveats().stream().map(warning -> warning.key()).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void pausedHoldersBacklogIsNamedWithAnyVerdict(boolean checksLease) throws IOException {
+        RunResult result = run("""
+                system: {name: redlock, options: {ttl: 1s, checks-lease: %s}}
+                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
+                faults: [{pause: holder, when: {event: lock-acquired}, for: 5s}]
+                """.formatted(checksLease));
+
+        assertTrue(result.plan().caveats().stream()
+                .anyMatch(warning -> warning.key().equals("workload.rate")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+    void recoveryIsExactIfEveryRequestSucceededLongBeforeTheEnd(int seed) throws IOException {
+        RunResult result = run("""
+                system: {name: raft-lock, servers: 3, options: {lease: 4s}}
+                duration: 30s
+                workload: {name: critical-section, clients: 4, options: {length: 50ms}}
+                faults: [{kill: {target: leader, restart-after: 4s}, at: 15s}]
+                """, seed).result();
+
+        assertFalse(requireNonNull(result.impact().periods().get(1).recoveredAfter())
+                .atLeast());
+    }
+
     @Test
     void outageCountsTheServersOfOverlappingKills() throws IOException {
         RunResult result = run("""
