@@ -44,7 +44,8 @@ final class Observers implements ReportListener {
         }
     }
 
-    void conditionsChanged(long at) {
+    @Override
+    public void conditionsChanged(long at) {
         for (Observer observer : observers) {
             observer.conditionsChanged(at);
         }

@@ -313,7 +313,6 @@ public final class Simulation {
     /** Boots a node that is down, with a new process on the old disk. Does nothing to a node that is up. */
     public void restart(NodeId id) {
         world.lifecycle.restart(node(id));
-        world.observers.conditionsChanged(now());
     }
 
     /** Removes a node permanently. */

@@ -258,4 +258,17 @@ class NodeConditionTest {
         assertFalse(simulation.operate(n1, "known", n1));
         assertEquals(List.of("0ms is told to known n1", "0ms is told to unknown n1"), log);
     }
+
+    @Test
+    void observersSeeTheRestartThatAProcessAskedFor() {
+        simulation.observe(new Observer() {
+            @Override
+            public void conditionsChanged(long at) {
+                log("changed");
+            }
+        });
+        add("n1", host -> host.after("exit", 600 * MS, () -> host.exit(MS)));
+        simulation.runUntil(SECOND);
+        assertEquals(List.of("601ms changed"), log);
+    }
 }

@@ -230,6 +230,7 @@ public final class NodeLifecycle {
                 recorder.restarted(loop.now(), node.id);
             }
             boot(node);
+            services.reports().conditionsChanged(loop.now());
         }
     }
 

@@ -10,6 +10,9 @@ public interface ReportListener {
     /** Called when a node's process was killed or stopped. */
     void down(NodeId node, long at);
 
+    /** Called when a node has restarted, or its conditions have changed in another way. */
+    void conditionsChanged(long at);
+
     /** Called when a number that a node reports has changed. */
     void state(NodeId node, String name, long value, long at);
 
