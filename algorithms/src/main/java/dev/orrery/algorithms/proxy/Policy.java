@@ -167,13 +167,14 @@ final class Policy {
     private Upstream owner(long hash, List<Upstream> candidates, Predicate<Upstream> accepted) {
         Placement current = Objects.requireNonNull(placement).among(candidates);
         // A placement that still has the failed servers has no failover, so nothing moves a key.
-        return server(
-                current.members().size() > candidates.size()
-                        ? current.owner(hash)
-                        : Spillover.first(
-                                current,
-                                hash,
-                                member -> accepted.test(server(member)) && takes(server(member), hash, candidates)));
+        if (current.members().size() > candidates.size()) {
+            return server(current.owner(hash));
+        }
+        Predicate<Member> isAccepted = member -> accepted.test(server(member));
+        Member first =
+                Spillover.first(current, hash, isAccepted.and(member -> takes(server(member), hash, candidates)));
+        // A server in its slow start must take a key that no other server can take.
+        return server(isAccepted.test(first) ? first : Spillover.first(current, hash, isAccepted));
     }
 
     /** During its slow start, a server takes a growing part of its keys, so that its share follows its weight. */
@@ -181,10 +182,9 @@ final class Policy {
         if (!server.isWarming()) {
             return true;
         }
-        double share = server.weight() / (double) weight(candidates);
-        double fullShare = server.fullWeight()
-                / (double) candidates.stream().mapToLong(Upstream::fullWeight).sum();
-        return new RandomStream(hash).below(1000) < 1000 * share / fullShare;
+        long fullWeights = candidates.stream().mapToLong(Upstream::fullWeight).sum();
+        return new RandomStream(hash).below(1000) * weight(candidates)
+                < 1000 * (server.weight() / server.fullWeight()) * fullWeights;
     }
 
     private Upstream server(Member member) {

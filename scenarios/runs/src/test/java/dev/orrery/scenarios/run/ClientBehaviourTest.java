@@ -237,4 +237,16 @@ final class ClientBehaviourTest {
     private static RunResult run(String body, long seed) {
         return FaultCostTest.run(body, seed);
     }
+
+    @ParameterizedTest
+    @CsvSource({"0s", "5s", "60s"})
+    void retryReachesAServerInItsSlowStartWithSeed1(String slowStart) {
+        assertEquals(0, run("""
+                system: {name: load-balancer, nodes: 2, options: {policy: hash, rules: haproxy, placement: haproxy,
+                  retries: 1, check-interval: 2s, slow-start: %s}}
+                duration: 20s
+                workload: {name: requests, rate: 100/s, keys: 1000, timeout: 5s}
+                faults: [{stop: {target: n2, restart-after: 7s}, at: 1s}, {stop: n1, at: 16s}]
+                """.formatted(slowStart), 1).requests().counts().missed());
+    }
 }
