@@ -5,6 +5,7 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
@@ -241,6 +242,8 @@ public final class LogAnalysis {
         table.forEach(request -> {
             long from = timeline.offset(table.start(request));
             long to = from + table.duration(request);
+            int completed = to <= timeline.windows.end() ? 1 : 0;
+            to = Math.min(to, timeline.windows.end());
             // Neighbouring lines are mostly in the same window, and a division takes longer than the rest of this loop.
             int window = request == 0 ? 0 : windowOf[request - 1];
             if (from < timeline.windows.start(window) || from >= ends[window]) {
@@ -249,13 +252,13 @@ public final class LogAnalysis {
             windowOf[request] = (byte) window;
             if (table.duration(request) >= 0) {
                 concurrency[ends.length] += (double) Math.max(0, to - Math.max(from, latestFrom));
-                completions[ends.length] += to >= latestFrom ? 1 : 0;
+                completions[ends.length] += to >= latestFrom ? completed : 0;
                 for (; to >= ends[window] && window + 1 < ends.length; window++) {
                     concurrency[window] += (double) (ends[window] - from);
                     from = ends[window];
                 }
                 concurrency[window] += (double) (to - from);
-                completions[window]++;
+                completions[window] += completed;
             }
         });
         for (int i = 0; i <= ends.length; i++) {
@@ -325,6 +328,14 @@ public final class LogAnalysis {
         if (total.timed() > 0 && quick > 0) {
             notes.add("the latencies omit " + Format.count(quick, "failure")
                     + " faster than the median success; each row uses its own median");
+        }
+        List<String> joined = endpoints.stream()
+                .map(RequestGroup::name)
+                .filter(rareNames::isJoined)
+                .toList();
+        if (!joined.isEmpty()) {
+            notes.add("many rare paths count as " + Counted.first(3, joined)
+                    + "; to keep a path separate, give it a threshold");
         }
         if (endpoints.size() > RequestTable.MAX_NAMES) {
             notes.add("the endpoints after the busiest " + Format.count(RequestTable.MAX_NAMES) + " count as "

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class RareNames {
     }
 
     private final Set<String> kept;
+    private final Set<String> introduced = new TreeSet<>();
 
     /** The kept names that stand for all values at a position; null before the first join. */
     private @Nullable List<List<String>> patterns;
@@ -63,6 +65,9 @@ final class RareNames {
         Map<String, Long> totals = new TreeMap<>();
         for (int i = 0; i < names.size(); i++) {
             joined.add(kept.contains(names.get(i)) ? names.get(i) : String.join("/", endpoints.get(i).segments));
+            if (!joined.get(i).equals(names.get(i))) {
+                introduced.add(joined.get(i));
+            }
             totals.merge(joined.get(i), kept.contains(joined.get(i)) ? Integer.MAX_VALUE : requests[i], Long::sum);
         }
         Set<String> busiest = totals.entrySet().stream()
@@ -72,6 +77,11 @@ final class RareNames {
                 .collect(Collectors.toCollection(LinkedHashSet::new));
         joined.replaceAll(name -> busiest.contains(name) ? name : RequestTable.OTHER);
         return joined;
+    }
+
+    /** Returns whether an endpoint stands for rare paths, and neither the log nor a threshold gave it its name. */
+    boolean isJoined(String name) {
+        return introduced.contains(name) && !kept.contains(name);
     }
 
     /** Returns another kept name that may have taken requests from a kept pattern, because each request has one endpoint. */

@@ -118,6 +118,10 @@ public final class RequestTable {
     private int size;
     private long first = Long.MAX_VALUE;
     private long last = Long.MIN_VALUE;
+
+    /** The end of the selected period. A slow request can end after it. */
+    private long until = Long.MAX_VALUE;
+
     private boolean hasTimes = true;
     private boolean hasSharedNames;
 
@@ -145,8 +149,7 @@ public final class RequestTable {
             throw new InvalidLineException(
                     1, "only some files have dates, so they cannot be merged; report them separately");
         }
-        // A timestamp in whole seconds is rounded down, so the middle of that second is the best estimate.
-        long correction = log.clock().resolution() == Timeline.SECOND ? Timeline.SECOND / 2 : 0;
+        long correction = log.clock().correction();
         int before = size;
         long withoutStart = 0;
         long withoutDuration = 0;
@@ -167,6 +170,7 @@ public final class RequestTable {
         LongSummaryStatistics limits = log.period().crossedLimits().summaryStatistics();
         first = Math.min(first, limits.getMin());
         last = Math.max(last, limits.getMax());
+        until = log.period().until();
         LogSource source = LogSource.of(name, log, withoutStart, withoutDuration, upgraded);
         if (size == before && limits.getCount() == 0) {
             throw new InvalidLineException(
@@ -392,7 +396,7 @@ public final class RequestTable {
 
     /** Returns the latest end in nanoseconds. */
     long last() {
-        return last;
+        return Math.min(last, until);
     }
 
     long start(int request) {

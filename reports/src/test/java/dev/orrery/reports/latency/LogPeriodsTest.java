@@ -126,4 +126,22 @@ final class LogPeriodsTest {
         assertEquals(2, analysis(log).silences.size());
         assertEquals(List.of(), analysis(rest, log).silences);
     }
+
+    /** The log has twenty requests a second, and every hundredth is slow. Its timestamps are the ends of the requests. */
+    @ParameterizedTest
+    @CsvSource({"true, 700", "false, 700", "true, 30000", "false, 30000"})
+    void steadyLogHasItsRateInEveryPeriod(boolean hasWholeSeconds, int slowMillis) throws IOException {
+        String log = IntStream.range(0, 6000)
+                .mapToObj(i -> {
+                    int latency = i % 100 == 99 ? slowMillis : 5;
+                    int end = 50 * i + latency;
+                    return (1_790_000_000 + end / 1000) + (hasWholeSeconds ? "" : ".%03d".formatted(end % 1000)) + ","
+                            + latency;
+                })
+                .collect(Collectors.joining("\n", "end_s,latency_ms\n", ""));
+        for (int from = 7; from < 200; from += 31) {
+            LogAnalysis part = analysis(period(from + "s", (from + 20) + "s"), log);
+            assertEquals(20, part.perSecond(part.total.requests()).doubleValue(), 0.3, "from " + from);
+        }
+    }
 }

@@ -93,4 +93,11 @@ final class RareNamesTest {
         return analysis(log(titles, seed), thresholds).endpoints.stream()
                 .collect(Collectors.toMap(RequestGroup::name, RequestGroup::requests));
     }
+
+    @ParameterizedTest
+    @CsvSource({"500, true", "60, false"})
+    void joinedNamesAreNotedWithSeed1(int titles, boolean isNoted) throws IOException {
+        assertEquals(
+                isNoted, analysis(log(titles, 1)).notes().stream().anyMatch(note -> note.contains("/blog/{name}")));
+    }
 }

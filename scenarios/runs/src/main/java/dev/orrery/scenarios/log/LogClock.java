@@ -170,6 +170,11 @@ public final class LogClock {
         return parser(stamp).resolution();
     }
 
+    /** Returns the nanoseconds to add to a start. A timestamp in whole seconds is rounded down, so the middle of that second is the best estimate. */
+    public long correction() {
+        return resolution() == TimeParser.SECOND ? TimeParser.SECOND / 2 : 0;
+    }
+
     /** Returns whether all durations so far are whole seconds, which says little about fast requests. */
     public boolean hasCoarseDurations() {
         return hasDurations()

@@ -29,6 +29,7 @@ public final class LogPeriod {
 
     private final LogOptions options;
     private final LogClock clock;
+    private long correction;
     private long origin = UNKNOWN;
     private long from = Long.MIN_VALUE;
     private long until = Long.MAX_VALUE;
@@ -57,7 +58,9 @@ public final class LogPeriod {
             return true;
         }
         if (origin == UNKNOWN) {
-            origin = start;
+            correction = options.hasPeriod() ? clock.correction() : 0;
+            // Offsets must fall on the same whole seconds as the timestamps.
+            origin = start + correction - (correction == 0 ? 0 : Math.floorMod(start + correction, TimeParser.SECOND));
             until = options.until() == null ? until : resolve("--until", options.until());
             from = options.from() == null ? from : resolve("--from", options.from());
         }
@@ -72,9 +75,10 @@ public final class LogPeriod {
                     "the log reaches this time on several days; add a date to --from and --until, as in "
                             + format(repeatsAt));
         }
-        earlier += start < from ? 1 : 0;
-        later += start >= until && start >= from ? 1 : 0;
-        boolean isInside = start >= from && start < until;
+        long estimate = start + correction;
+        earlier += estimate < from ? 1 : 0;
+        later += estimate >= until && estimate >= from ? 1 : 0;
+        boolean isInside = estimate >= from && estimate < until;
         hasRows |= isInside;
         return isInside;
     }
@@ -135,6 +139,11 @@ public final class LogPeriod {
     public LongStream crossedLimits() {
         return LongStream.concat(
                 LongStream.of(from).limit(earlier), LongStream.of(until).limit(later));
+    }
+
+    /** Returns the end of the period, or {@link Long#MAX_VALUE} if it has none. */
+    public long until() {
+        return until;
     }
 
     /** Returns what the options selected, if they were given. */

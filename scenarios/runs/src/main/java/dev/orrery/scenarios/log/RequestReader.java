@@ -324,7 +324,7 @@ public final class RequestReader {
 
     /** Returns the assumptions, and the number of lines that were skipped for each reason. */
     public List<String> warnings() {
-        return Stream.concat(anomalies.warnings().stream(), period.note()).toList();
+        return Stream.concat(period.note(), anomalies.warnings().stream()).toList();
     }
 
     /** Returns how to describe the log if its fields were not found. */
