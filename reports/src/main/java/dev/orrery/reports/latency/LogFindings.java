@@ -143,7 +143,7 @@ public record LogFindings(LogAnalysis log) {
         return new Finding(affected, what + between(from, until) + ".", kind, from, until);
     }
 
-    /** Returns whether events are frequent enough to call the time from the first to the last a period with failures. */
+    /** Returns whether events are frequent and concentrated enough to call the time from the first to the last a period with failures. */
     private boolean isBurst(LongSummaryStatistics starts) {
         long requests = log
                 .windows
@@ -151,7 +151,7 @@ public record LogFindings(LogAnalysis log) {
                 .stream()
                 .mapToLong(RequestGroup::requests)
                 .sum();
-        return starts.getCount() >= Math.max(MIN_REQUESTS, requests / 100);
+        return starts.getCount() >= Math.max(MIN_REQUESTS, requests / 100) && 10 * requests < 9 * log.total.requests();
     }
 
     private List<Finding> ranked() {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.orrery.scenarios.input.InvalidLineException;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -90,5 +92,27 @@ final class ProxyFieldsTest {
 
     private static LogAnalysis read(String log, String... limits) throws IOException {
         return analysis(log.replace('\'', '"'), limits);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.0", "-", "3"})
+    void retryColumnOfAnotherFormatIsIgnored(String retries) throws IOException {
+        assertEquals(
+                0,
+                read("start_ms,latency_ms,retry_attempts\n1,5," + retries)
+                        .sources
+                        .get(0)
+                        .proxyEvents()
+                        .size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, 0", "200, 1"})
+    void retriesAreAPeriodOnlyIfTheyEnd(int seconds, int periods) throws IOException {
+        String log = IntStream.range(0, 600)
+                .mapToObj(i -> HAPROXY.replace("00:00.", "%02d:%02d.".formatted(i / 60, i % 60))
+                        .replace("N", i < seconds && i % 4 == 0 ? "1" : "0"))
+                .collect(Collectors.joining("\n"));
+        assertEquals(periods, new LogFindings(read(log)).bands().size());
     }
 }

@@ -48,7 +48,11 @@ final class RowFields {
     RowFields(Columns columns, Anomalies anomalies) {
         this.columns = columns;
         hasAddresses = columns.name(LogField.SERVER).equalsIgnoreCase("upstream_addr");
-        retries = columns.rows.indexOf(columns.dialect == Dialect.HAPROXY ? "connections" : "RetryAttempts");
+        retries = switch (columns.dialect) {
+            case HAPROXY -> columns.rows.indexOf("connections");
+            case TRAEFIK_JSON -> columns.rows.indexOf("RetryAttempts");
+            default -> -1;
+        };
         alwaysHasPort = (columns.dialect == Dialect.HAPROXY || columns.dialect == Dialect.ALB)
                 && columns.name(LogField.CLIENT).equals("client");
         long absolute = columns.values(LogField.REQUEST)
@@ -159,9 +163,8 @@ final class RowFields {
         }
         String counts = columns.get(retries);
         String count = counts.substring(counts.lastIndexOf('/') + 1);
-        return count.isEmpty() || count.equals("0")
-                ? null
-                : count.startsWith("+") ? "had to be redispatched" : "had to be retried";
+        char first = count.isEmpty() ? '0' : count.charAt(0);
+        return first == '+' ? "had to be redispatched" : first >= '1' && first <= '9' ? "had to be retried" : null;
     }
 
     long bytes() {
