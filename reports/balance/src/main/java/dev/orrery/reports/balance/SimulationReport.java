@@ -64,7 +64,9 @@ public final class SimulationReport {
     public List<String> headlines() {
         List<String> lines = new ArrayList<>();
         if (!hasModel()) {
-            lines.addAll(broken.values());
+            broken.keySet().stream()
+                    .filter(assumption -> assumption != Assumption.KEYS_CAN_MOVE)
+                    .forEach(assumption -> lines.add(broken.get(assumption)));
             lines.add((fit.warnings.isEmpty() ? "Therefore, the" : "The model does not fit this log, so the")
                     + " headroom and the effects of changes are unknown.");
             return lines;
@@ -358,7 +360,10 @@ public final class SimulationReport {
         boolean isWide = range.getMin() > 0 && range.getMax() > 20 * range.getMin();
         return new BarPlot(
                 "simulation",
-                (pool.knowsCapacity() ? "Predicted p99" : "Lower bound of p99") + " by policy"
+                (!hasModel()
+                                ? "No prediction: p99 of a rejected model,"
+                                : pool.knowsCapacity() ? "Predicted p99" : "Lower bound of p99")
+                        + " by policy"
                         + (claims.stream().anyMatch(each -> each.overload().equals("yes"))
                                 ? " (in an overload, it keeps growing)"
                                 : ""),
