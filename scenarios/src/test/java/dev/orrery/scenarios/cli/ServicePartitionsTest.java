@@ -74,4 +74,18 @@ final class ServicePartitionsTest extends ServiceRuns {
         run(1, "s: {command: 'sleep 2; seq 50; sleep 999', roles: {leader: '20'}}", "run: sleep 3; false", "");
         assertTrue(orrery(0, "explain", file("out/own/0x1")).contains("s becomes leader"));
     }
+
+    @Test
+    void changedRunOfAnOldReleaseReplays() throws Exception {
+        Files.writeString(directory.resolve("old.yaml"), """
+                # stored with the defaults of orrery 0.5.0
+                name: own
+                duration: 3s
+                services: {s: {command: sleep 999, replicas: 3}}
+                test: {run: sleep 2}
+                faults: [{partition: s-1, at: 1s}]
+                """);
+        orrery(0, "run", file("old.yaml"), "--seed=1", "--set=test.reaches-all-sides=true", "--out=" + file("out"));
+        orrery(0, "replay", file("out/latest"));
+    }
 }

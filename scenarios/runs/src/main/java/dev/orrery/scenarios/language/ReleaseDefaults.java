@@ -52,6 +52,11 @@ public enum ReleaseDefaults {
         return defaults == CURRENT ? text : text + "\n" + defaults.comment;
     }
 
+    /** Returns the comment that marks a scenario with these defaults; empty for the current defaults. */
+    public String comment() {
+        return comment;
+    }
+
     /** Returns the comment for a scenario that is derived from a text; empty if that text has the current defaults. */
     public static String comments(String text) {
         return in(text).comment;

@@ -83,12 +83,16 @@ final class BlockingSettings {
         RunOptions options = RunOptions.LEAN
                 .maxEvents(MAX_EVENTS)
                 .progress(Progress.NONE.cancelledWhen(setup.options.progress()::isCancelled));
-        return changed != null
-                && NodeOutput.muted(() -> Runs.run(Subject.of(changed, ""), setup.seed, options))
-                                .result()
-                                .requests()
-                                .counts()
-                                .ok()
-                        > 0;
+        if (changed == null) {
+            return false;
+        }
+        try {
+            FinishedRun run = NodeOutput.muted(
+                    () -> Runs.run(Subject.of(changed, setup.defaults.comment()), setup.seed, options));
+            return run.result().requests().counts().ok() > 0;
+        } catch (RuntimeException | LinkageError rejected) {
+            // A custom system may reject the change, which must not cost the original run its result.
+            return false;
+        }
     }
 }

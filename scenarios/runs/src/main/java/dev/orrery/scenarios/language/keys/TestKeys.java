@@ -70,7 +70,7 @@ final class TestKeys {
     private static final Key<TestSpec, Boolean> ALL_SIDES = Key.<TestSpec, Boolean>of(
                     "reaches-all-sides",
                     Scalars.FLAG,
-                    test -> test.reachesAllSides() ? null : Boolean.FALSE,
+                    TestSpec::reachesAllSides,
                     "Whether the test reaches all sides of a partition that does not name it. If false, it joins the remaining nodes, and cannot observe split brain.")
             .defaultDescription("true")
             .examples("true", "false")
