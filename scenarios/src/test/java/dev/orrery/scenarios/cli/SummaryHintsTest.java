@@ -86,6 +86,12 @@ final class SummaryHintsTest {
                         "follower"),
                 Arguments.of(
                         "run",
+                        "the longest of at least",
+                        raft + "}, faults: [{pause: all, at: 2s, for: 3s}, {pause: all, at: %s, for: 2s}]",
+                        "10500ms",
+                        "8s"),
+                Arguments.of(
+                        "run",
                         "stuck on n1",
                         "system: {name: load-balancer, nodes: 2}, workload: {name: requests, rate: 160/s},"
                                 + " cpu: {cores: 1, service-time: 10ms}, faults: [{%s: n1, at: 1s, for: 5s}]",

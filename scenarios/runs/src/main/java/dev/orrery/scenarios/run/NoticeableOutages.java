@@ -56,7 +56,7 @@ record NoticeableOutages(RequestMetrics requests, PlayedRun played) {
         return new Outage(
                 own.from(),
                 own.until(),
-                Overloads.percent(counts.missed(), counts.decided()) + "% of the "
+                Math.min(counts.ok() > 0 ? 99 : 100, Overloads.percent(counts.missed(), counts.decided())) + "% of the "
                         + Counted.of(counts.decided(), "request"),
                 activeAt(own.from()),
                 facts(overload(own.from(), own.until()), reason(own.from(), own.until())),

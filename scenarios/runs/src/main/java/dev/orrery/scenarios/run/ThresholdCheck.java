@@ -77,7 +77,9 @@ final class ThresholdCheck {
                     Verdict.INCONCLUSIVE, null);
         }
         if (!threshold.holds(value)) {
-            return result(text, Verdict.FAIL, null);
+            return found.atLeast() && !threshold.isUpperLimit() && value.compareTo(threshold.limit()) <= 0
+                    ? result("only a lower bound: use a longer duration or timeout", Verdict.INCONCLUSIVE, null)
+                    : result(text, Verdict.FAIL, null);
         }
         // The roles and requests of services come from your own patterns and script, so their absence points to a
         // mistake.

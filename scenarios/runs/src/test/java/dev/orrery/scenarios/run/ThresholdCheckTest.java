@@ -213,4 +213,17 @@ final class ThresholdCheckTest {
                 + "}, duration: 1s, workload: list-append, thresholds: {several-leaders: < 100ms}}");
         assertEquals(expected, found.get(0).verdict(), () -> "seed 1: " + found);
     }
+
+    @ParameterizedTest
+    @CsvSource({"> 3s, '', INCONCLUSIVE", "> 1s, '', PASS", "< 1s, '', FAIL", "> 3s, ', for: 500ms', FAIL"})
+    void lowerBoundMissesOnlyALimitThatItHasPassed(String limit, String end, Verdict verdict) {
+        assertEquals(verdict, run("""
+                name: limits
+                system: raft-kv
+                workload: {name: register, rate: 50/s}
+                duration: 5s
+                faults: [{kill: all, at: 3s%s}]
+                thresholds: {unavailable: "%s"}
+                """.formatted(end, limit)).get(0).verdict());
+    }
 }

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
@@ -28,7 +29,6 @@ import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -133,15 +133,19 @@ final class MetricSummary {
                     }
                     facts.stream().filter(fact -> !isBrief).forEach(fact -> addFigure("", fact));
                 });
-        LongSummaryStatistics others = Stream.concat(
+        List<Measured> others = Stream.concat(
                         partial.stream().skip(max), total.stream().skip(max))
-                .mapToLong(Outage::length)
-                .summaryStatistics();
-        if (others.getMax() >= LONG_OUTAGE_NANOS) {
+                .map(outage -> result.impact().outage(outage.length()))
+                .toList();
+        long longest = others.stream().mapToLong(Measured::nanos).max().orElse(0);
+        if (longest >= LONG_OUTAGE_NANOS) {
             addFigure(
                     "",
-                    "and " + Format.count(others.getCount(), "more outage") + " of up to "
-                            + Durations.brief(others.getMax()) + (max == 1 ? " (-v lists more)" : ""));
+                    "and " + Format.count(others.size(), "more outage")
+                            + (others.stream().anyMatch(Measured::atLeast)
+                                    ? ", the longest of at least "
+                                    : " of up to ")
+                            + Durations.brief(longest) + (max == 1 ? " (-v lists more)" : ""));
         }
     }
 
