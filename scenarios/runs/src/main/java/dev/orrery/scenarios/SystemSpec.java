@@ -172,4 +172,10 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
     public boolean hasServices() {
         return provider instanceof ServiceSystem;
     }
+
+    /** Returns whether Orrery knows that the system serves no request before its first election. */
+    @API(status = API.Status.INTERNAL)
+    public boolean electsLeader() {
+        return !hasServices() && provider.roles().contains("leader");
+    }
 }

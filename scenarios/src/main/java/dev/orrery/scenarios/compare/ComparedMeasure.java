@@ -75,9 +75,9 @@ public record ComparedMeasure(Kind kind, MetricKind measure, String name) implem
 
     /** Returns a short name, such as {@code p99} or {@code acquire p99}. */
     String label() {
-        return measure == MetricKind.UNAVAILABLE
-                ? "outage"
-                : name.replace("-latency.p", " p").replaceFirst("^op ", "");
+        return name.replaceFirst("^unavailable", "outage")
+                .replace("-latency.p", " p")
+                .replaceFirst("^op ", "");
     }
 
     /** Returns whether a value is an outage or a replica's lag that is just latency. */

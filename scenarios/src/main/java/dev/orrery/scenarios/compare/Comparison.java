@@ -7,6 +7,7 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.compare.ComparedMeasure.Kind;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.Verdict;
@@ -181,7 +182,14 @@ public final class Comparison {
                 .anyMatch(Measured::atLeast)) {
             notes.add(">= marks a lower bound: clients timed out or were idle, or the run ended first");
         }
+        if (variants().stream().map(each -> each.subject().scenario()).anyMatch(Comparison::measuresFirstElection)) {
+            notes.add("the results include the first election: to exclude it, set 'warm-up'");
+        }
         return notes;
+    }
+
+    private static boolean measuresFirstElection(Scenario scenario) {
+        return scenario.warmUp() == 0 && scenario.system().electsLeader();
     }
 
     /** Returns the curves of all variants, one over the other. */
@@ -207,7 +215,8 @@ public final class Comparison {
     private Plot bySeed(String id, String title, Axis axis, String column) {
         return new LinePlot(id, title, axis, Axis.percent("seeds (%)"), lines((i, name) -> {
             List<Measured> values = columns.stream()
-                    .filter(each -> each.label().endsWith(column))
+                    .filter(each -> each.kind() == ComparedMeasure.Kind.WHOLE_RUN
+                            && each.label().endsWith(column))
                     .flatMap(each -> all.get(i).values(each).stream())
                     .toList();
             String label = values.stream().anyMatch(Measured::atLeast) ? name + " (at least)" : name;

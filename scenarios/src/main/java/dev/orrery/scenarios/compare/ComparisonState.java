@@ -25,7 +25,6 @@ public final class ComparisonState {
             keys -> new Saved(
                     keys.key("version", Saved::version, Codec.TEXT.as(text -> text, ComparisonState::current)),
                     keys.key("seeds", Saved::seeds, Codec.TEXT),
-                    keys.key("variants", Saved::variants, Codec.map(Codec.TEXT)),
                     keys.key("inputs", Saved::inputs, Codec.map(Codec.object(Fingerprint::keys))),
                     keys.key("curves", Saved::curves, Codec.list(Sums.CODEC)),
                     keys.key("runs", Saved::runs, Codec.map(Codec.list(RunFigures.CODEC)))));
@@ -91,28 +90,23 @@ public final class ComparisonState {
     /**
      * The document of a state.
      *
-     * @param variants the hash of each scenario by the name of its variant
      * @param inputs the fingerprint of each scenario by the name of its variant
      * @param runs the figures of all variants by the place of a seed
      */
     private record Saved(
             String version,
             String seeds,
-            Map<String, String> variants,
             Map<String, Fingerprint> inputs,
             List<Sums> curves,
             Map<String, List<RunFigures>> runs) {}
 
     /** Returns the state as JSON. */
     public synchronized String text() {
-        Map<String, String> hashes = new LinkedHashMap<>();
-        variants.forEach(variant -> hashes.put(variant.name(), variant.subject().sha256()));
         Map<String, List<RunFigures>> runs = new LinkedHashMap<>();
         figures.forEach((place, found) -> runs.put(place.toString(), found));
         return DOCUMENT.text(new Saved(
                 Version.current().stamp(),
                 seeds.toString(),
-                hashes,
                 inputs,
                 curves.stream().map(VariantCurves::sums).toList(),
                 runs));
@@ -127,7 +121,7 @@ public final class ComparisonState {
     public static ComparisonState read(String text, ComparisonState begun) {
         Saved saved = DOCUMENT.read(text);
         require("seeds", saved.seeds(), begun.seeds.toString());
-        require("variants", List.copyOf(saved.variants().keySet()), List.copyOf(begun.inputs.keySet()));
+        require("variants", List.copyOf(saved.inputs().keySet()), List.copyOf(begun.inputs.keySet()));
         begun.inputs.forEach((name, now) -> {
             List<String> changes = saved.inputs().getOrDefault(name, now).changes(now);
             if (!changes.isEmpty()) {

@@ -16,6 +16,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -215,5 +217,36 @@ final class CompareCommandTest {
         assertEquals(2, outcome.exitCode());
         assertTrue(outcome.err().contains("add --set KEY=VALUE, --system NAME or another scenario"), outcome::err);
         assertFalse(Files.exists(folder.resolve("shop")));
+    }
+
+    @Test
+    void limitedMetricsStayOutOfTheChartsBySeed() throws IOException {
+        assertEquals(
+                chartsBySeed(""),
+                chartsBySeed("thresholds: {unavailable: {limit: '< 5s', zone: a}, read-latency.p99: '< 5s'}"));
+    }
+
+    private List<String> chartsBySeed(String thresholds) throws IOException {
+        file = write(
+                "shop.yaml",
+                SHOP.replace("nodes: 3", "nodes: {count: 3, zones: [a, b]}").replace("/s}", "/s, zones: [a, b]}")
+                        + thresholds);
+        Outcome outcome = compare("--set", "network.latency=2ms");
+        assertTrue(outcome.out().contains("report.html"), outcome::toString);
+        String page = Files.readString(folder.resolve("shop/compare/network.latency=2ms/0x0..0xB/report.html"));
+        return page.substring(page.indexOf("p99 latency by seed"))
+                .lines()
+                .filter(line -> line.contains("<path"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0s, true", "400ms, false"})
+    void firstElectionIsNotedIfItCounts(String warmUp, boolean isNoted) {
+        assertEquals(
+                isNoted,
+                compare("--set", "network.latency=2ms", "--base", "warm-up=" + warmUp)
+                        .out()
+                        .contains("'warm-up'"));
     }
 }

@@ -91,8 +91,7 @@ final class SettingWarnings {
                 .mapToLong(Request::endedAt)
                 .reduce(servedAt, Math::max);
         boolean isStartup = missed.kind().needsRequests()
-                && !run.scenario.system().hasServices()
-                && run.scenario.system().provider().roles().contains("leader")
+                && run.scenario.system().electsLeader()
                 && servedAt > run.from(Metric.of(missed))
                 && servedAt < run.until(Metric.of(missed))
                 && requests.faults().stream().allMatch(fault -> fault.at() > backlogUntil);
