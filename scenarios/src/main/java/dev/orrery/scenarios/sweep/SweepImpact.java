@@ -1,10 +1,8 @@
 package dev.orrery.scenarios.sweep;
 
-import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
-import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunMetrics;
@@ -69,12 +67,10 @@ final class SweepImpact {
                 .reduce(Sample::worse)
                 .ifPresent(longest -> spread(OUTAGE).add(longest));
         String operation = table.operation();
-        boolean isPooled = operation.equals(LatencyFigures.ALL);
-        List<Request> timed =
-                RunMetrics.timed(run.requests().ledger(), isPooled ? Threshold.ALL_OPERATIONS : operation);
+        List<Request> timed = RunMetrics.timed(run.requests().ledger(), operation);
         if (!timed.isEmpty()) {
             LatencyDistribution latency = LatencyDistribution.of(timed);
-            String name = " latency" + (isPooled ? "" : " of " + operation);
+            String name = " latency" + (RunMetrics.isPooled(operation) ? "" : " of " + operation);
             spread("p50" + name).add(Sample.of(table.latency(operation, latency.quantile(0.5)), seed));
             spread("p99" + name).add(Sample.of(table.latency(operation, latency.quantile(0.99)), seed));
         }

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyFigures;
@@ -83,7 +82,16 @@ final class FaultImpact {
                 .filter(fault -> idle.containsKey(fault.id()))
                 .forEach(fault -> rows.add(row(new Period().add(fault), false)));
         rows.sort(Comparator.comparingLong(ImpactPeriod::from));
-        return new ImpactTable(operation, rows, metrics.atLeastFrom(), List.copyOf(openOutages));
+        return new ImpactTable(operation, rows, atLeastFrom(), List.copyOf(openOutages));
+    }
+
+    /** A sweep needs only the main operation. */
+    private Map<String, Long> atLeastFrom() {
+        return setup.options.reports()
+                ? metrics.atLeastFrom()
+                : metrics.atLeastFrom(metrics.ledger(), operation, RunMetrics.timed(metrics.ledger(), operation))
+                        .map(nanos -> Map.of(operation, nanos))
+                        .orElse(Map.of());
     }
 
     private void add(Period period, Outage outage) {
@@ -129,20 +137,20 @@ final class FaultImpact {
                         : (Long) (period.reach == Long.MAX_VALUE ? ImpactPeriod.END : period.reach),
                 effective,
                 ledger.counts(),
-                p99(RunMetrics.timed(
-                        ledger, operation.equals(LatencyFigures.ALL) ? Threshold.ALL_OPERATIONS : operation)),
+                p99(ledger),
                 period.longestOutage,
                 period.recovery,
                 parts,
                 period.zoneOutages);
     }
 
-    private static @Nullable Measured p99(List<Request> timed) {
+    private @Nullable Measured p99(RequestLedger ledger) {
+        List<Request> timed = RunMetrics.timed(ledger, operation);
         if (timed.isEmpty()) {
             return null;
         }
         long p99 = LatencyDistribution.of(timed).quantile(0.99);
-        return new Measured(p99, RequestMetrics.shortestCutShort(timed).orElse(Long.MAX_VALUE) <= p99);
+        return new Measured(p99, metrics.atLeastFrom(ledger, operation, timed).orElse(Long.MAX_VALUE) <= p99);
     }
 
     /** Returns the requests by zone if the zones fared differently, or else by operation if the operations did. */

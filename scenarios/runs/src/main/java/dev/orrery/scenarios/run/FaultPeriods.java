@@ -184,23 +184,14 @@ final class FaultPeriods {
                 .max()
                 .orElse(Long.MAX_VALUE);
         long longestBefore = usual;
-        int lastHurt = Integer.MIN_VALUE;
-        List<ExecutedFault> faults = metrics.faults();
-        for (int i = 0, next = 0; i < owners.length; i++) {
-            for (;
-                    next < faults.size()
-                            && faults.get(next).at() <= byDueTime.get(i).dueAt();
-                    next++) {
-                longestBefore =
-                        Math.max(usual, longestNormalWait(faults.get(next).at()));
-            }
-            long wait = waitBy(byDueTime.get(i), Long.MAX_VALUE);
-            // Latencies that hover around the limit are no recovery, unless they did so before the fault.
-            boolean isStillSlow =
-                    lastHurt >= i - MIN_REQUESTS && wait > CLEAR_CHANGE * longestBefore && isLong(2 * wait);
-            hurt.set(i, byDueTime.get(i).missed() || isLong(wait) || isStillSlow);
-            lastHurt = hurt.get(i) ? i : lastHurt;
+        int from = 0;
+        for (ExecutedFault fault : metrics.faults()) {
+            int until = indexAt(fault.at());
+            markHurt(from, until, longestBefore);
+            longestBefore = Math.max(usual, longestNormalWait(fault.at()));
+            from = until;
         }
+        markHurt(from, owners.length, longestBefore);
         int[] single = hurt.stream()
                 .filter(i -> hurt.get(Math.max(0, i - MIN_REQUESTS), i + MIN_REQUESTS + 1)
                                 .cardinality()
@@ -215,6 +206,20 @@ final class FaultPeriods {
                                                 < fault.activeUntil()));
         if (isNoisy || losesMessages) {
             IntStream.of(single).forEach(hurt::clear);
+        }
+    }
+
+    /** Marks the hurt requests between two faults. Latencies that hover around the limit are no recovery, unless they did so before the fault. */
+    private void markHurt(int from, int until, long longestBefore) {
+        for (int i = from; i < until; i++) {
+            long wait = waitBy(byDueTime.get(i), Long.MAX_VALUE);
+            if (byDueTime.get(i).missed()
+                    || isLong(wait)
+                    || (wait > CLEAR_CHANGE * longestBefore
+                            && hurt.length() > Math.max(0, i - MIN_REQUESTS)
+                            && isLong(2 * wait))) {
+                hurt.set(i);
+            }
         }
     }
 

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -229,22 +230,20 @@ public final class RequestMetrics {
         Map<String, List<Request>> timed = new TreeMap<>(ledger.timedByName());
         timed.put(LatencyFigures.ALL, ledger.timed());
         Map<String, Long> shortest = new TreeMap<>();
-        timed.forEach((name, own) -> shortestCutShort(own).ifPresent(nanos -> shortest.put(name, nanos)));
-        for (Request request : ledger.due()) {
-            // A stalled request is not timed until it is the slowest. The clients of a lock are meant to wait.
-            if (request.outcome() == Request.Outcome.IN_PROGRESS
-                    && lockStep(request.name()) == null
-                    && isUnusuallyLong(request.latency())) {
-                shortest.merge(request.name(), request.latency(), Math::min);
-                shortest.merge(LatencyFigures.ALL, request.latency(), Math::min);
-            }
-        }
+        timed.forEach((name, own) -> atLeastFrom(ledger, name, own).ifPresent(nanos -> shortest.put(name, nanos)));
         return shortest;
     }
 
-    /** Returns the latency in nanoseconds from which the percentiles of some requests are lower bounds. */
-    static Optional<Long> shortestCutShort(List<Request> timed) {
-        return timed.stream().filter(Request::isCutShort).map(Request::latency).min(Long::compare);
+    /** Returns the latency in nanoseconds from which an operation's percentiles are lower bounds, given its timed requests in a part of the ledger. */
+    Optional<Long> atLeastFrom(RequestLedger part, String operation, List<Request> timed) {
+        // A stalled request is not timed until it is the slowest. The clients of a lock are meant to wait.
+        RequestLedger stalled = part.only(request -> request.outcome() == Request.Outcome.IN_PROGRESS
+                && (RunMetrics.isPooled(operation) || request.name().equals(operation))
+                && lockStep(request.name()) == null
+                && isUnusuallyLong(request.latency()));
+        return Stream.concat(part.with(timed).only(Request::isCutShort).all().stream(), stalled.due().stream())
+                .map(Request::latency)
+                .min(Long::compare);
     }
 
     private long possibleLength(Outages.Outage seen, boolean endsInFailure, long nextRequest) {

@@ -148,11 +148,11 @@ public final class RunMetrics {
 
     /** Returns whether a latency depends on a request that was cut short. */
     private boolean isCapped(Metric metric, BigDecimal value) {
-
-        Long shortest = requests(metric)
-                .atLeastFrom()
-                .get(metric.f().equals(Threshold.ALL_OPERATIONS) ? LatencyFigures.ALL : metric.f());
-        return shortest != null && (metric.measure() == MetricKind.MEAN || shortest <= value.longValue());
+        RequestLedger ledger = requests(metric).ledger();
+        return requests(metric)
+                .atLeastFrom(ledger, metric.f(), timed(ledger, metric.f()))
+                .filter(shortest -> metric.measure() == MetricKind.MEAN || shortest <= value.longValue())
+                .isPresent();
     }
 
     long requestsUntil() {
@@ -176,9 +176,12 @@ public final class RunMetrics {
 
     /** Returns the requests that the latency of an operation covers. */
     public static List<Request> timed(RequestLedger ledger, String f) {
-        return f.equals(Threshold.ALL_OPERATIONS)
-                ? ledger.timed()
-                : ledger.timedByName().getOrDefault(f, List.of());
+        return isPooled(f) ? ledger.timed() : ledger.timedByName().getOrDefault(f, List.of());
+    }
+
+    /** Returns whether a name stands for all operations. Thresholds and results have different names for that. */
+    public static boolean isPooled(String f) {
+        return f.equals(Threshold.ALL_OPERATIONS) || f.equals(LatencyFigures.ALL);
     }
 
     private LatencyDistribution latencies(Metric metric) {

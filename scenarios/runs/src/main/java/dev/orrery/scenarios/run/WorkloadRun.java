@@ -132,7 +132,9 @@ final class WorkloadRun implements RunKind {
                 spec.only(),
                 spec.planned(),
                 new ClientArrival());
-        added.onSend(setup.reports()::requestSent);
+        if (setup.options.reports()) {
+            added.onSend(setup.reports()::requestSent);
+        }
         added.ids().forEach(faults::client);
         added.ids().forEach(this::includeInNemesis);
         return added;
