@@ -108,7 +108,6 @@ final class VerdictSection {
         if (warnings.size() > MAX_WARNINGS) {
             page.note("result.json lists all " + Format.count(warnings.size(), "warning") + ".");
         }
-        RunCaveats.ofStaleReads(result).ifPresent(page::warning);
         RunCaveats.ofFinalOutage(result, Long.MAX_VALUE).ifPresent(page::warning);
         if (!result.capacity().remark().isEmpty()) {
             page.paragraph("Load: " + result.capacity().remark() + ".");

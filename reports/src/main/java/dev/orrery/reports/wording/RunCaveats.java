@@ -43,18 +43,8 @@ public final class RunCaveats {
                 && run.faults().isEmpty()) {
             warnings.add("the run failed before its first fault: to see the faults too, use --keep-going");
         }
-        ofStaleReads(result).ifPresent(warnings::add);
         ofFinalOutage(result, scenario.workload().timeout()).ifPresent(warnings::add);
         return warnings;
-    }
-
-    /** Returns a warning if a run passed with quorums that allow stale reads. */
-    public static Optional<String> ofStaleReads(RunResult result) {
-        return result.outcome().verdict() == Verdict.PASS
-                        && !result.details().notGuaranteed().isEmpty()
-                ? Optional.of(
-                        "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'")
-                : Optional.empty();
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.compare;
 
 import static dev.orrery.scenarios.Threshold.ALL_OPERATIONS;
 
-import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.scenarios.Measure;
 import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
@@ -27,7 +26,6 @@ import dev.orrery.scenarios.run.RunMetrics;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.Leadership;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -95,10 +93,8 @@ record RunFigures(
             values.put(FAILED_RUNS, FAILED);
             values.put(failure(breach.isCheck() ? Kind.CHECK : Kind.THRESHOLD, breach.title()), FAILED);
         }
-
-        List<FaultWarning> warnings = new ArrayList<>(result.plan().caveats());
-        RunCaveats.ofStaleReads(result).ifPresent(text -> warnings.add(FaultWarning.ofSetting("system.options", text)));
-        return new RunFigures(run.broken() == null, verdict, values, warnings);
+        return new RunFigures(
+                run.broken() == null, verdict, values, result.plan().caveats());
     }
 
     /** Returns each metric of the catalogue that applies to a run, and the details by operation, zone and event. */

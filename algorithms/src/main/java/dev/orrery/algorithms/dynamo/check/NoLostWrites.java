@@ -112,7 +112,7 @@ final class NoLostWrites extends ClientInvariant {
         }
         return notGuaranteed() + ": "
                 + (Staleness.expected(options()) == 0
-                        ? String.format(Locale.ROOT, "%.2f %% of %s missed one", 100.0 * stale / reads, found)
+                        ? String.format(Locale.ROOT, "%.1f%% of %s missed one", 100.0 * stale / reads, found)
                         : staleness.words(options()));
     }
 

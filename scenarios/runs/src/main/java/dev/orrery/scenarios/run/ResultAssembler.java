@@ -79,6 +79,9 @@ final class ResultAssembler {
             warnings.addAll(SettingWarnings.of(played, requests, outcome.verdict(), hasViolation()));
             warnings.addAll(played.kind().warnings());
         }
+        if (outcome.verdict() == Verdict.PASS && !verdicts.notGuaranteed.isEmpty()) {
+            warnings.add(SettingWarnings.STALE_READS);
+        }
         warnings.addAll(figures.plan.warnings(FaultWarning.Topic.STEP));
         RunResult result = new RunResult(
                 source(),

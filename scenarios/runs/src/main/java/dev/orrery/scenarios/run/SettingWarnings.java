@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
 
 /** The warnings about settings, often defaults, that made a run differ from the experiment that its scenario seems to describe. */
 final class SettingWarnings {
+    static final FaultWarning STALE_READS = FaultWarning.ofSetting(
+            "system.options",
+            "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'");
+
     private SettingWarnings() {}
 
     static List<FaultWarning> of(PlayedRun played, RequestMetrics requests, Verdict verdict, boolean hasViolation) {
