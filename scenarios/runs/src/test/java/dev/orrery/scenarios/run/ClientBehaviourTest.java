@@ -2,6 +2,7 @@ package dev.orrery.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.result.RunResult;
@@ -248,5 +249,17 @@ final class ClientBehaviourTest {
                 workload: {name: requests, rate: 100/s, keys: 1000, timeout: 5s}
                 faults: [{stop: {target: n2, restart-after: 7s}, at: 1s}, {stop: n1, at: 16s}]
                 """.formatted(slowStart), 1).requests().counts().missed());
+    }
+
+    @Test
+    void standbysLongWaitStaysOutOfAFaultsRowWithSeed1() {
+        var rows = run("""
+                system: {name: raft-lock, servers: 3}
+                workload: {name: leader-election, clients: 3}
+                duration: 20s
+                faults: [{pause: follower, at: 10s, for: 100ms}]
+                """, 1).impact().periods();
+
+        assertNull(rows.get(1).p99());
     }
 }
