@@ -105,10 +105,7 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
 
     private List<Optional<BigDecimal>> exactRatios(Load load) {
         if (load == Load.REQUESTS) {
-            long longest = servers.stream()
-                    .mapToLong(server -> server.fairRequests / server.weight)
-                    .max()
-                    .orElse(0);
+            long longest = longestPresence();
             return servers.stream()
                     .map(server -> MIN_PRESENCE * server.fairRequests < longest * server.weight
                             ? Optional.<BigDecimal>empty()
@@ -121,6 +118,14 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
         return servers.stream()
                 .map(server -> divide(held(server, load) * weights, server.member ? total * server.weight : 0))
                 .toList();
+    }
+
+    /** Returns the fair requests per unit of weight of the server that ran for the longest time. */
+    private long longestPresence() {
+        return servers.stream()
+                .mapToLong(server -> server.fairRequests / server.weight)
+                .max()
+                .orElse(0);
     }
 
     private static long held(Server server, Load load) {
@@ -142,11 +147,20 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
         return isIncomplete ? name + INCOMPLETE : name;
     }
 
-    /** Returns a warning if a transfer is incomplete, or if too few keys are stored for their distribution to be meaningful. */
+    /** Returns a warning if a transfer is incomplete, if the busiest server was often absent, or if too few keys are stored for a meaningful ratio. */
     public Optional<String> caveat() {
         if (changes.stream().anyMatch(change -> change.name().endsWith(INCOMPLETE))) {
             return Optional.of("a transfer did not finish, so the ratios and the movement include " + item
                     + " that their new owners lack");
+        }
+        Optional<Server> absent = peak(Load.REQUESTS)
+                .flatMap(peak -> servers.stream()
+                        .filter(server -> server.name.equals(peak.server))
+                        .findFirst())
+                .filter(server -> 10 * server.fairRequests < 9 * longestPresence() * server.weight);
+        if (absent.isPresent()) {
+            return Optional.of(
+                    "the ratio for requests covers only the time in which " + absent.get().name + " was running");
         }
         long stored =
                 servers.stream().filter(Server::member).mapToLong(Server::keys).sum();
