@@ -279,7 +279,9 @@ public record LogFindings(LogAnalysis log) {
 
     private String mostFrequent(LogAnalysis.ErrorCount error) {
         return " The most frequent error is "
-                + RequestGroup.shown(error.status().replaceFirst("^(200 )?gRPC", "gRPC status"))
+                + RequestGroup.shown(error.status()
+                        .replaceFirst("^(200 )?gRPC", "gRPC status")
+                        .replaceFirst("^0$", "status 0"))
                 + (log.endpoints.size() > 1 ? " from " + RequestGroup.shown(error.endpoint()) : "")
                 + " (" + Format.count(error.requests(), "request") + ")"
                 + (error.message().isEmpty() ? "." : ", for example \"" + RequestGroup.shown(error.message()) + "\".");

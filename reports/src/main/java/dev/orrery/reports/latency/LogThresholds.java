@@ -56,7 +56,10 @@ public final class LogThresholds {
                         .findFirst()
                         .orElse(null);
         if (group == null) {
-            return result(threshold, "the log has no such endpoint", Verdict.INCONCLUSIVE);
+            return result(
+                    threshold,
+                    "no counted request has this endpoint: it is misspelled, absent or among the skipped lines",
+                    Verdict.INCONCLUSIVE);
         }
         MetricKind measure = threshold.kind();
         if (!log.hasTimes && !measure.isLatency()) {

@@ -176,8 +176,8 @@ record BalanceTables(BalanceAnalysis analysis) {
                         "keys max/mean",
                         RATIO,
                         entry -> entry.usage().keys().maxOverMean())
-                .column("movedOnAdd", "moved by add", FRACTION, Ranking.Entry::onAdding)
-                .column("movedOnRemove", "moved by remove", FRACTION, Ranking.Entry::onRemoving);
+                .column("movedOnAdd", "moved by +1 node", FRACTION, Ranking.Entry::onAdding)
+                .column("movedOnRemove", "moved by -1 node", FRACTION, Ranking.Entry::onRemoving);
     }
 
     private String note(Ranking.Entry entry) {

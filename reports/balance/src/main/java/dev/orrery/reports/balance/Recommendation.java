@@ -169,7 +169,8 @@ final class Recommendation {
 
     private String unevenPlan(Load planned) {
         return "Check the planned change: max/mean is " + times(now) + " now, but afterwards " + planned.mostLoaded()
-                + " gets " + times(planned.maxOverMean()) + " its fair share of requests, above the target of "
+                + " gets " + times(planned.maxOverMean()) + " its fair share of requests, "
+                + (times(planned.maxOverMean()).equals(times(target)) ? "just " : "") + "above the target of "
                 + times(target) + ".";
     }
 
