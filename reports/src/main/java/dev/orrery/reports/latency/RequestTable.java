@@ -170,7 +170,9 @@ public final class RequestTable {
         LongSummaryStatistics limits = log.period().crossedLimits().summaryStatistics();
         first = Math.min(first, limits.getMin());
         last = Math.max(last, limits.getMax());
-        until = log.period().until();
+        // A time without an offset is a different instant in each zone.
+        until = Math.max(
+                sources.isEmpty() ? Long.MIN_VALUE : until, log.period().until());
         LogSource source = LogSource.of(name, log, withoutStart, withoutDuration, upgraded);
         if (size == before && limits.getCount() == 0) {
             throw new InvalidLineException(

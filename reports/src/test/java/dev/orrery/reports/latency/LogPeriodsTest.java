@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.RequestReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -143,5 +146,35 @@ final class LogPeriodsTest {
             LogAnalysis part = analysis(period(from + "s", (from + 20) + "s"), log);
             assertEquals(20, part.perSecond(part.total.requests()).doubleValue(), 0.3, "from " + from);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0s, 10200ms", "0s, 10500ms", "0s, 10700ms", "10200ms, 30s", "10700ms, 30s"})
+    void fractionalLimitKeepsTheRateOfALogInWholeSeconds(String from, String until) throws IOException {
+        String log = IntStream.range(0, 1000)
+                .mapToObj(i -> (1_790_000_000 + i / 20) + ",5")
+                .collect(Collectors.joining("\n", "start_s,latency_ms\n", ""));
+        LogAnalysis part = analysis(period(from, until), log);
+        assertEquals(20, part.perSecond(part.total.requests()).doubleValue());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"+01:00, Z", "Z, +01:00"})
+    void periodOfLogsInTwoZonesEndsWithTheLaterLimit(String first, String second) throws IOException {
+        RequestTable table = new RequestTable(List.of());
+        for (String zone : List.of(first, second)) {
+            String log = IntStream.range(0, 180)
+                    .mapToObj(i -> OffsetDateTime.parse("2026-03-04T12:00:00.001Z")
+                                    .plusMinutes(i)
+                                    .withOffsetSameInstant(ZoneOffset.of(zone))
+                            + ",5")
+                    .collect(Collectors.joining("\n", "start,latency_ms\n", ""));
+            table.read(
+                    zone,
+                    RequestReader.open(
+                            new ByteArrayInputStream(log.getBytes(StandardCharsets.UTF_8)),
+                            period(null, "2026-03-04T14:00")));
+        }
+        assertEquals(7200, (table.last() - table.first()) / 1e9, 1);
     }
 }

@@ -61,8 +61,8 @@ public final class LogPeriod {
             correction = options.hasPeriod() ? clock.correction() : 0;
             // Offsets must fall on the same whole seconds as the timestamps.
             origin = start + correction - (correction == 0 ? 0 : Math.floorMod(start + correction, TimeParser.SECOND));
-            until = options.until() == null ? until : resolve("--until", options.until());
-            from = options.from() == null ? from : resolve("--from", options.from());
+            until = options.until() == null ? until : snap(resolve("--until", options.until()));
+            from = options.from() == null ? from : snap(resolve("--from", options.from()));
         }
         if (options.hasPeriod() && start + Math.max(0, duration) < origin - MAX_DISORDER && isRelative(options)) {
             throw new InvalidLineException(
@@ -86,6 +86,13 @@ public final class LogPeriod {
     /** Returns whether the log has rows so far, but only outside the period. */
     public boolean isEmpty() {
         return !hasRows && origin != UNKNOWN;
+    }
+
+    /** Moves a limit to the nearest whole second if the timestamps are no finer. That selects the same requests. */
+    private long snap(long limit) {
+        return correction == 0
+                ? limit
+                : limit + correction - 1 - Math.floorMod(limit + correction - 1, TimeParser.SECOND);
     }
 
     private long resolve(String option, String text) throws InvalidLineException {
