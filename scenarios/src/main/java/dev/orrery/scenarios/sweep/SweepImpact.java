@@ -3,6 +3,7 @@ package dev.orrery.scenarios.sweep;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
+import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.RunMetrics;
@@ -67,10 +68,10 @@ final class SweepImpact {
                 .reduce(Sample::worse)
                 .ifPresent(longest -> spread(OUTAGE).add(longest));
         String operation = table.operation();
-        List<Request> timed = RunMetrics.timed(run.requests().ledger(), operation);
+        List<Request> timed = RunMetrics.timed(run.requests().ledger(), RunMetrics.thresholdName(operation));
         if (!timed.isEmpty()) {
             LatencyDistribution latency = LatencyDistribution.of(timed);
-            String name = " latency" + (RunMetrics.isPooled(operation) ? "" : " of " + operation);
+            String name = " latency" + (operation.equals(LatencyFigures.ALL) ? "" : " of " + operation);
             spread("p50" + name).add(Sample.of(table.latency(operation, latency.quantile(0.5)), seed));
             spread("p99" + name).add(Sample.of(table.latency(operation, latency.quantile(0.99)), seed));
         }

@@ -51,6 +51,9 @@ final class FaultImpact {
     private final RequestMetrics metrics;
     private final String operation;
 
+    /** The name that thresholds have for the operation. */
+    private final String f;
+
     private final Set<Long> openOutages = new TreeSet<>();
 
     FaultImpact(PlayedRun played, RequestMetrics metrics) {
@@ -59,6 +62,7 @@ final class FaultImpact {
         this.metrics = metrics;
 
         operation = metrics.mainOperation();
+        f = RunMetrics.thresholdName(operation);
     }
 
     ImpactTable table() {
@@ -89,7 +93,7 @@ final class FaultImpact {
     private Map<String, Long> atLeastFrom() {
         return setup.options.reports()
                 ? metrics.atLeastFrom()
-                : metrics.atLeastFrom(metrics.ledger(), operation, RunMetrics.timed(metrics.ledger(), operation))
+                : metrics.atLeastFrom(metrics.ledger(), f, RunMetrics.timed(metrics.ledger(), f))
                         .map(nanos -> Map.of(operation, nanos))
                         .orElse(Map.of());
     }
@@ -145,12 +149,12 @@ final class FaultImpact {
     }
 
     private @Nullable Measured p99(RequestLedger ledger) {
-        List<Request> timed = RunMetrics.timed(ledger, operation);
+        List<Request> timed = RunMetrics.timed(ledger, f);
         if (timed.isEmpty()) {
             return null;
         }
         long p99 = LatencyDistribution.of(timed).quantile(0.99);
-        return new Measured(p99, metrics.atLeastFrom(ledger, operation, timed).orElse(Long.MAX_VALUE) <= p99);
+        return new Measured(p99, metrics.atLeastFrom(ledger, f, timed).orElse(Long.MAX_VALUE) <= p99);
     }
 
     /** Returns the requests by zone if the zones fared differently, or else by operation if the operations did. */

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.collection.Bisection;
@@ -230,7 +231,8 @@ public final class RequestMetrics {
         Map<String, List<Request>> timed = new TreeMap<>(ledger.timedByName());
         timed.put(LatencyFigures.ALL, ledger.timed());
         Map<String, Long> shortest = new TreeMap<>();
-        timed.forEach((name, own) -> atLeastFrom(ledger, name, own).ifPresent(nanos -> shortest.put(name, nanos)));
+        timed.forEach((name, own) ->
+                atLeastFrom(ledger, RunMetrics.thresholdName(name), own).ifPresent(nanos -> shortest.put(name, nanos)));
         return shortest;
     }
 
@@ -238,7 +240,7 @@ public final class RequestMetrics {
     Optional<Long> atLeastFrom(RequestLedger part, String operation, List<Request> timed) {
         // A stalled request is not timed until it is the slowest. The clients of a lock are meant to wait.
         RequestLedger stalled = part.only(request -> request.outcome() == Request.Outcome.IN_PROGRESS
-                && (RunMetrics.isPooled(operation) || request.name().equals(operation))
+                && (operation.equals(Threshold.ALL_OPERATIONS) || request.name().equals(operation))
                 && lockStep(request.name()) == null
                 && isUnusuallyLong(request.latency()));
         return Stream.concat(part.with(timed).only(Request::isCutShort).all().stream(), stalled.due().stream())

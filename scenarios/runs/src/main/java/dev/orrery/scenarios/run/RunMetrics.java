@@ -176,12 +176,14 @@ public final class RunMetrics {
 
     /** Returns the requests that the latency of an operation covers. */
     public static List<Request> timed(RequestLedger ledger, String f) {
-        return isPooled(f) ? ledger.timed() : ledger.timedByName().getOrDefault(f, List.of());
+        return f.equals(Threshold.ALL_OPERATIONS)
+                ? ledger.timed()
+                : ledger.timedByName().getOrDefault(f, List.of());
     }
 
-    /** Returns whether a name stands for all operations. Thresholds and results have different names for that. */
-    public static boolean isPooled(String f) {
-        return f.equals(Threshold.ALL_OPERATIONS) || f.equals(LatencyFigures.ALL);
+    /** Returns the name that thresholds have for an operation of a result. The two differ only for all operations together. */
+    public static String thresholdName(String operation) {
+        return operation.equals(LatencyFigures.ALL) ? Threshold.ALL_OPERATIONS : operation;
     }
 
     private LatencyDistribution latencies(Metric metric) {

@@ -9,6 +9,8 @@ import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Objects;
@@ -225,5 +227,12 @@ final class ThresholdCheckTest {
                 faults: [{kill: all, at: 3s%s}]
                 thresholds: {unavailable: "%s"}
                 """.formatted(end, limit)).get(0).verdict());
+    }
+
+    @Test
+    void operationNamedAllHasItsOwnLatency() {
+        Request all = new Request(0, "c1", "all", null, 0, 0, 9, 99, 0, Request.Outcome.OK, 1);
+        Request get = new Request(1, "c2", "get", null, 0, 0, 1, 99, 0, Request.Outcome.OK, 1);
+        assertEquals(List.of(all), RunMetrics.timed(RequestLedger.of(List.of(all, get), 10), "all"));
     }
 }
