@@ -80,7 +80,11 @@ public final class LogThresholds {
             return result(threshold, text + ", but the log has only whole seconds", Verdict.INCONCLUSIVE);
         }
         if (!threshold.holds(value)) {
-            return result(threshold, text, Verdict.FAIL);
+            boolean isLowerBound = measure.isLatency()
+                    && group.atLeastFrom() < (measure == MetricKind.MEAN ? Long.MAX_VALUE : value.longValue() + 1);
+            return isLowerBound && threshold.mayHoldAbove(value)
+                    ? result(threshold, "only a lower bound, because requests timed out", Verdict.INCONCLUSIVE)
+                    : result(threshold, text, Verdict.FAIL);
         }
         String doubt = doubt(threshold, counts, log);
         long upgraded = log.sum(LogSource::upgraded);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.scenarios.result.Verdict;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -114,5 +115,14 @@ final class ProxyFieldsTest {
                         .replace("N", i < seconds && i % 4 == 0 ? "1" : "0"))
                 .collect(Collectors.joining("\n"));
         assertEquals(periods, new LogFindings(read(log)).bands().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"p99>3s, INCONCLUSIVE", "p50>3s, FAIL", "p99<1s, FAIL", "mean>3s, INCONCLUSIVE"})
+    void timeoutsMissOnlyALimitThatTheyHavePassed(String limit, Verdict verdict) throws IOException {
+        String log = IntStream.range(0, 200)
+                .mapToObj(i -> 100 * i + (i % 10 == 0 ? ",2000,,timeout" : ",5,200,"))
+                .collect(Collectors.joining("\n", "start_ms,latency_ms,status,error\n", ""));
+        assertEquals(verdict, LogReport.of(read(log, limit)).verdict());
     }
 }

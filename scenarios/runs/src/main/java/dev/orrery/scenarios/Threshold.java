@@ -104,6 +104,12 @@ public record Threshold(
         };
     }
 
+    /** Returns whether a larger value may be within a limit that this value misses, so that a lower bound decides nothing. */
+    @API(status = API.Status.INTERNAL)
+    public boolean mayHoldAbove(BigDecimal missed) {
+        return !isUpperLimit() && missed.compareTo(limit) <= 0;
+    }
+
     /** Returns whether this is an upper limit, which only larger values violate. */
     public boolean isUpperLimit() {
         return comparison == Comparison.LESS || comparison == Comparison.AT_MOST;

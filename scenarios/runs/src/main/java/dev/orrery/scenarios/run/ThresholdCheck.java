@@ -77,7 +77,7 @@ final class ThresholdCheck {
                     Verdict.INCONCLUSIVE, null);
         }
         if (!threshold.holds(value)) {
-            return found.atLeast() && !threshold.isUpperLimit() && value.compareTo(threshold.limit()) <= 0
+            return found.atLeast() && threshold.mayHoldAbove(value)
                     ? result("only a lower bound: use a longer duration or timeout", Verdict.INCONCLUSIVE, null)
                     : result(text, Verdict.FAIL, null);
         }
