@@ -238,8 +238,8 @@ public record LogFindings(LogAnalysis log) {
             return share(incident.affected(), inside.requests, "request") + what + ", against the usual "
                     + RequestGroup.percent(Math.round(usual.sum), usual.requests) + ".";
         }
-        return Format.count(inside.requests, "request") + what + ": they took "
-                + Durations.brief(Math.round(inside.meanNanos())) + " on average, against "
+        return "Requests" + what + ": the mean of " + Format.count(inside.requests, "request") + " was "
+                + Durations.brief(Math.round(inside.meanNanos())) + ", against "
                 + (isWholeLog ? "the others' " : "the usual ")
                 + Durations.brief(Math.round(usual.meanNanos())) + "."
                 + (incident.keptRising()

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -153,15 +154,19 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
             return Optional.of("a transfer did not finish, so the ratios and the movement include " + item
                     + " that their new owners lack");
         }
-        Optional<Server> absent = peak(Load.REQUESTS)
+        return Stream.concat(absence().stream(), tooFewKeys().stream()).reduce((one, other) -> one + "; " + other);
+    }
+
+    private Optional<String> absence() {
+        return peak(Load.REQUESTS)
                 .flatMap(peak -> servers.stream()
                         .filter(server -> server.name.equals(peak.server))
                         .findFirst())
-                .filter(server -> 10 * server.fairRequests < 9 * longestPresence() * server.weight);
-        if (absent.isPresent()) {
-            return Optional.of(
-                    "the ratio for requests covers only the time in which " + absent.get().name + " was running");
-        }
+                .filter(server -> 10 * server.fairRequests < 9 * longestPresence() * server.weight)
+                .map(server -> "the ratio for requests covers only the time in which " + server.name + " was running");
+    }
+
+    private Optional<String> tooFewKeys() {
         long stored =
                 servers.stream().filter(Server::member).mapToLong(Server::keys).sum();
         return peak(Load.KEYS)

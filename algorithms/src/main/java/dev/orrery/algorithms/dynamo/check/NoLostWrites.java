@@ -9,7 +9,6 @@ import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -112,7 +111,7 @@ final class NoLostWrites extends ClientInvariant {
         }
         return notGuaranteed() + ": "
                 + (Staleness.expected(options()) == 0
-                        ? String.format(Locale.ROOT, "%.1f%% of %s missed one", 100.0 * stale / reads, found)
+                        ? Counted.grouped(stale) + " of " + found + " missed one"
                         : staleness.words(options()));
     }
 

@@ -120,7 +120,7 @@ record NoticeableOutages(RequestMetrics requests, PlayedRun played) {
                 .map(first -> {
                     long wait = first.getValue() - first.getKey().at();
                     String settings = awaitedSettings(outage.from(), first.getValue());
-                    return "a new " + first.getKey().role() + " took "
+                    return "a new " + first.getKey().role() + " came after "
                             + Durations.brief(first.getKey().at() - outage.from()) + ", and clients "
                             + (settings == null || 10 * wait < outage.length()
                                     ? "tried it " + Durations.brief(wait) + " later"
