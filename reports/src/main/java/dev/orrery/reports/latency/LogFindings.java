@@ -224,7 +224,7 @@ public record LogFindings(LogAnalysis log) {
         Cell inside = incident.inside();
         Cell usual = incident.usual();
         String servers = incident.isWholePool() && block.rows().size() > 1
-                ? block.rows().get(0).server().pool()
+                ? block.rows().get(0).server().pool().replaceFirst(".+", "pool $0")
                 : block.rows().stream()
                         .map(row -> row.server().toString())
                         .sorted()

@@ -59,7 +59,7 @@ public final class PlainList {
 
     private static String notACount(String number) {
         return "this is one node named " + number + ", not a number of nodes. List the nodes by name, as in"
-                + " --nodes a,b,c, or write " + number + "=1 for this one node";
+                + " --nodes a,b,c, or write " + number + "=1 for one node with that name and a weight of 1";
     }
 
     /** Reads the value of an option that looks like a file name but lacks the {@code @}. */

@@ -216,7 +216,7 @@ final class FaultImpact {
                 ? kinds(period.during).get(0) + " " + targets(period.during, /* hasRoles= */ false)
                 : Counted.first(MAX_NAMES, kinds(period.during));
         return label(period.faults)
-                + (!differs ? "" : " until " + (period.until == Long.MAX_VALUE ? "the end" : end))
+                + (!differs ? "" : period.until == Long.MAX_VALUE ? " until the end" : " (ended " + end + ")")
                 + (period.during.isEmpty() ? "" : ", during " + during.strip())
                 + (period.inheritsBacklog && period.during.isEmpty() ? ", while still recovering" : "")
                 + (period.isInterrupted ? ", except later rows" : "");
