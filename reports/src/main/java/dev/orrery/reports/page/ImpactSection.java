@@ -3,6 +3,7 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.wording.RunWording;
+import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.ZoneOutages;
@@ -21,17 +22,19 @@ final class ImpactSection {
 
     /** Names the period in which the clients fared worst; empty if no fault affected any. */
     static Optional<String> worst(RunResult result) {
-        return result.impact().worstFirst().stream()
-                .filter(result.impact()::isNoticeable)
+        ImpactTable impact = result.impact().shownFor(result.lock());
+        return impact.worstFirst().stream()
+                .filter(impact::isNoticeable)
                 .findFirst()
                 .map(period -> "Worst fault for clients: " + period.title() + ".");
     }
 
     static void write(PageFrame frame, RunResult result, boolean hasViewer) {
-        int periods = result.impact().worstFirst().size();
+        ImpactTable impact = result.impact().shownFor(result.lock());
+        int periods = impact.worstFirst().size();
         List<Outage> outages = ZoneOutages.andOverall(result);
         if (periods > 0) {
-            frame.lead(result.impact().cells(MAX_PERIODS));
+            frame.lead(impact.cells(MAX_PERIODS));
         } else if (!outages.isEmpty()) {
             frame.lead("impact", "Outages");
         }
@@ -39,7 +42,7 @@ final class ImpactSection {
             frame.note(
                     "These are the worst " + MAX_PERIODS + " of " + periods + " periods. result.json has all of them.");
         }
-        result.impact().footnote(MAX_PERIODS).ifPresent(note -> frame.note("In this table, " + note + "."));
+        impact.footnote(MAX_PERIODS).ifPresent(note -> frame.note("In this table, " + note + "."));
         RunWording.partialOutages(result, MAX_OUTAGES)
                 .forEach(outage -> frame.note("Degraded: " + RunWording.partial(outage)
                         + RunWording.faults(result, outage) + reason(outage)));
@@ -49,7 +52,7 @@ final class ImpactSection {
                 .limit(MAX_OUTAGES)
                 .forEach(outage -> {
                     Markup page = frame.markup().open("p", "class", "note").text("Unavailable for ");
-                    String length = result.impact().outage(outage.length()).text();
+                    String length = impact.outage(outage.length()).text();
                     if (hasViewer) {
                         page.element("a", length, "href", "#t=" + outage.from());
                     } else {

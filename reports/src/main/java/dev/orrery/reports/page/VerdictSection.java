@@ -11,6 +11,7 @@ import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.exhibit.Leadership;
 import java.util.List;
 
 /** The top of a run's report: the verdict, the worst fault, the next commands and the key numbers. */
@@ -128,7 +129,9 @@ final class VerdictSection {
                     Format.count(requests.counts().due()),
                     RequestFigures.describe(requests.counts()));
         }
-        requests.latency(result.impact().operation()).ifPresent(latency -> latencyTile(page, result, latency));
+        if (!(result.lock() instanceof Leadership)) {
+            requests.latency(result.impact().operation()).ifPresent(latency -> latencyTile(page, result, latency));
+        }
         page.tile(
                 "faults",
                 Format.count(result.plan().effective().size()),

@@ -51,7 +51,7 @@ final class SweepImpact {
     final Map<String, Kind> kinds = new TreeMap<>();
 
     void add(FinishedRun run, long seed) {
-        ImpactTable table = run.impact();
+        ImpactTable table = run.impact().shownFor(run.result().lock());
         for (ImpactPeriod period : table.periods()) {
             if (period.effective()) {
                 String kind = period.kinds().size() > 1
@@ -59,7 +59,11 @@ final class SweepImpact {
                         : period.kinds().stream().findFirst().orElse(NO_FAULT) + during(period.during());
                 kinds.merge(
                         kind,
-                        new Kind(1, period.requests(), Sample.of(period.p99(), seed), Sample.of(period.outage(), seed)),
+                        new Kind(
+                                1,
+                                period.requests(),
+                                Sample.of(table.showsWaits() ? period.p99() : null, seed),
+                                Sample.of(period.outage(), seed)),
                         Kind::plus);
             }
         }
@@ -69,7 +73,7 @@ final class SweepImpact {
                 .ifPresent(longest -> spread(OUTAGE).add(longest));
         String operation = table.operation();
         List<Request> timed = RunMetrics.timed(run.requests().ledger(), RunMetrics.thresholdName(operation));
-        if (!timed.isEmpty()) {
+        if (table.showsWaits() && !timed.isEmpty()) {
             LatencyDistribution latency = LatencyDistribution.of(timed);
             String name = " latency" + (operation.equals(LatencyFigures.ALL) ? "" : " of " + operation);
             spread("p50" + name).add(Sample.of(table.latency(operation, latency.quantile(0.5)), seed));

@@ -167,14 +167,16 @@ final class SweepPage {
         List<Map.Entry<String, SweepImpact.Kind>> rows = new ArrayList<>(impact.worstFirst());
         rows.subList(Math.min(MAX_GROUPS, rows.size()), rows.size())
                 .removeIf(row -> row.getKey().contains(SweepImpact.DURING));
-        new HtmlTable<>(rows)
+        var table = new HtmlTable<>(rows)
                 .text("fault", Map.Entry::getKey)
                 .count("periods", row -> row.getValue().periods())
                 .number(
                         "answered",
-                        row -> RequestFigures.answered(row.getValue().requests()))
-                .number("worst p99 (seed)", row -> row.getValue().p99().withSeed())
-                .number("worst outage (seed)", row -> row.getValue().outage().withSeed())
+                        row -> RequestFigures.answered(row.getValue().requests()));
+        if (rows.stream().anyMatch(row -> row.getValue().p99().nanos() > 0)) {
+            table.number("worst p99 (seed)", row -> row.getValue().p99().withSeed());
+        }
+        table.number("worst outage (seed)", row -> row.getValue().outage().withSeed())
                 .write(page.lead("impact", "Impact by kind of fault"));
         page.note(
                 "A period is a fault with the recovery from it. The kind with the most missed requests per period is first."

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.result;
 
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.Threshold;
+import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,12 +19,31 @@ import org.jspecify.annotations.Nullable;
  * @param periods the time without a fault, and then the faults by start time; empty if the run has no requests
  * @param atLeastFrom by operation, the shortest latency in nanoseconds that a timeout or the end of the run cut short
  * @param openOutages the lengths in nanoseconds of the outages whose start or end no client saw
+ * @param showsWaits whether the latencies and recovery times are shown
  */
 @API(status = API.Status.INTERNAL)
 public record ImpactTable(
-        String operation, List<ImpactPeriod> periods, Map<String, Long> atLeastFrom, List<Long> openOutages) {
+        String operation,
+        List<ImpactPeriod> periods,
+        Map<String, Long> atLeastFrom,
+        List<Long> openOutages,
+        boolean showsWaits) {
     /** The table of a result that did not record the impact. */
     public static final ImpactTable NONE = new ImpactTable(LatencyFigures.ALL, List.of(), Map.of(), List.of());
+
+    /** Creates a table that shows all columns. */
+    public ImpactTable(
+            String operation, List<ImpactPeriod> periods, Map<String, Long> atLeastFrom, List<Long> openOutages) {
+        this(operation, periods, atLeastFrom, openOutages, /* showsWaits= */ true);
+    }
+
+    /**
+     * Returns the table to show for a workload. The waits of a leader election or a scheduled job would mislead: standbys are meant to wait,
+     * a deposed leader fails long after the takeover, and a job sends nothing between its periods.
+     */
+    public ImpactTable shownFor(@Nullable LockUsage electionOrJob) {
+        return new ImpactTable(operation, periods, atLeastFrom, openOutages, electionOrJob == null);
+    }
 
     /** Returns the periods with faults, ordered by missed requests, then by outage, and then by latency. */
     public List<ImpactPeriod> worstFirst() {
@@ -31,7 +51,7 @@ public record ImpactTable(
                 .skip(1)
                 .sorted(Comparator.comparingLong(ImpactPeriod::missed)
                         .thenComparingLong(period -> nanos(period.outage()))
-                        .thenComparingLong(period -> nanos(period.p99()))
+                        .thenComparingLong(this::shownP99)
                         .reversed())
                 .toList();
     }
@@ -41,7 +61,7 @@ public record ImpactTable(
         return missesClearlyMore(period.requests(), periods.get(0).requests())
                 || nanos(period.recoveredAfter()) > 0
                 || period.outage() != null
-                || 10 * nanos(period.p99()) > 11 * nanos(periods.get(0).p99());
+                || 10 * shownP99(period) > 11 * shownP99(periods.get(0));
     }
 
     /** Returns whether the odds of a missed request are more than twice the usual odds, and three standard deviations above them. */
@@ -75,6 +95,7 @@ public record ImpactTable(
                 .sorted(Comparator.comparingLong(ImpactPeriod::from))
                 .forEach(shown::add);
         List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("period", "answered", heading("p99"), "outage", "recovered after"));
         for (ImpactPeriod period : shown) {
             rows.add(List.of(
                     period.title(),
@@ -92,19 +113,17 @@ public record ImpactTable(
                                     : "",
                             "")));
         }
-
-        return new Table(
-                "impact",
-                "Impact of the faults",
-                List.of("period", "answered", heading("p99"), "outage", "recovered after"),
-                rows);
+        if (!showsWaits) {
+            rows.replaceAll(row -> List.of(row.get(0), row.get(1), row.get(3)));
+        }
+        return new Table("impact", "Impact of the faults", rows.get(0), rows.subList(1, rows.size()));
     }
 
     /** Returns the reason for an unknown recovery among the worst periods; empty if they have none. */
     public Optional<String> footnote(int maxPeriods) {
         return worstFirst().stream()
                 .limit(maxPeriods)
-                .filter(ImpactPeriod::isRecoveryUnknown)
+                .filter(period -> showsWaits && period.isRecoveryUnknown())
                 .findFirst()
                 .map(
                         period ->
@@ -114,6 +133,10 @@ public record ImpactTable(
     /** Returns the heading of a latency statistic, such as {@code acquire p99}. */
     public String heading(String statistic) {
         return operation.equals(LatencyFigures.ALL) ? statistic : operation + " " + statistic;
+    }
+
+    private long shownP99(ImpactPeriod period) {
+        return showsWaits ? nanos(period.p99()) : 0;
     }
 
     private static long nanos(@Nullable Measured time) {

@@ -290,9 +290,7 @@ final class FaultPeriods {
         }
         for (int i = from; i < until; i++) {
             Request request = byDueTime.get(i);
-            // A contender for a lock is never slow, but a fault did not cause the long wait that came before it.
-            boolean isHit = hurt.get(i) || request.dueAt() > period.from - QUIET;
-            if (request.endedAt() >= period.from && isHit && !isSlow(request, period.from)) {
+            if (request.endedAt() >= period.from && !isSlow(request, period.from)) {
                 owners[i] = period;
                 hurtUntil = hurt.get(i) ? Math.max(hurtUntil, request.endedAt()) : hurtUntil;
             }

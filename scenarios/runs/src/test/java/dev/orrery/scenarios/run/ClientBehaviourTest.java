@@ -2,7 +2,6 @@ package dev.orrery.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.result.RunResult;
@@ -252,14 +251,16 @@ final class ClientBehaviourTest {
     }
 
     @Test
-    void standbysLongWaitStaysOutOfAFaultsRowWithSeed1() {
-        var rows = run("""
+    void standbysWaitIsNotShownAsTheCostOfAFaultWithSeed1() {
+        RunResult result = run("""
                 system: {name: raft-lock, servers: 3}
                 workload: {name: leader-election, clients: 3}
                 duration: 20s
                 faults: [{pause: follower, at: 10s, for: 100ms}]
-                """, 1).impact().periods();
+                """, 1);
+        var shown = result.impact().shownFor(result.lock());
 
-        assertNull(rows.get(1).p99());
+        assertEquals(List.of("period", "answered", "outage"), shown.cells(1).columns());
+        assertFalse(shown.isNoticeable(shown.periods().get(1)));
     }
 }

@@ -131,10 +131,28 @@ final class FaultCostTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"kill", "pause", "partition"})
+    void waitForAFailedHolderStaysOutOfTheRowWithoutAFault(String fault) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            List<ImpactPeriod> rows = run("""
+                    system: {name: central-lock}
+                    workload: {name: critical-section, clients: 5, think: 10ms, timeout: 30s, options: {length: 500ms}}
+                    duration: 25s
+                    faults: [{%s: holder, at: 4800ms}]
+                    """.formatted(fault), seed).impact().periods();
+
+            // A contender waits for at most four sections, and after the fault also for the lease of 10s.
+            assertEquals(2000, millis(rows.get(0).p99()), 200, "seed " + seed);
+            assertTrue(millis(rows.get(1).p99()) > 9000, "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {30, 35, 40, 45, 50, 60})
     void constantDelayHasNoRecoveryBeforeItEnds(int delay) {
         for (ImpactPeriod row : rows(RAFT, 100, "{delay: %dms, at: 2s, for: 8s}".formatted(delay))) {
-            assertTrue(millis(row.recoveredAfter()) == 0 || millis(row.recoveredAfter()) > 7800, row::toString);
+            double recovery = millis(requireNonNull(row.recoveredAfter()));
+            assertTrue(recovery == 0 || recovery > 7800, row::toString);
         }
     }
 
@@ -227,7 +245,7 @@ final class FaultCostTest {
         assertSameMean(one, other, row -> (double) row.requests().due(), 1);
     }
 
-    /** Allows three standard errors, and the resolution of the measurement. */
+    /** Allows the resolution of the measurement, and three standard errors. Those are capped, because a large error would raise them too. */
     private static void assertSameMean(
             List<ImpactPeriod> one, List<ImpactPeriod> other, ToDoubleFunction<ImpactPeriod> value, double resolution) {
         double[] differences = IntStream.range(0, SEEDS)
@@ -236,7 +254,11 @@ final class FaultCostTest {
         double mean = Arrays.stream(differences).sum() / SEEDS;
         double variance =
                 Arrays.stream(differences).map(each -> Math.pow(each - mean, 2)).sum() / (SEEDS - 1);
-        assertEquals(0, mean, resolution + 3 * Math.sqrt(variance / SEEDS), Arrays.toString(differences));
+        assertEquals(
+                0,
+                mean,
+                resolution + Math.min(resolution, 3 * Math.sqrt(variance / SEEDS)),
+                Arrays.toString(differences));
     }
 
     private static double millis(@Nullable Measured time) {

@@ -98,10 +98,11 @@ final class MetricSummary {
     }
 
     private void addImpact(int maxPeriods) {
-        Table table = result.impact().cells(maxPeriods);
+        ImpactTable impact = result.impact().shownFor(result.lock());
+        Table table = impact.cells(maxPeriods);
         lines.addAll(TextLayout.table(table.columns(), table.rows(), 1));
-        result.impact().footnote(maxPeriods).ifPresent(note -> lines.add(INDENT + note));
-        int omitted = result.impact().worstFirst().size() - maxPeriods;
+        impact.footnote(maxPeriods).ifPresent(note -> lines.add(INDENT + note));
+        int omitted = impact.worstFirst().size() - maxPeriods;
         if (omitted > 0) {
             lines.add(INDENT + "and " + Format.count(omitted, "period") + " with less impact (-v lists all)");
         }
