@@ -32,6 +32,7 @@ public record LogFindings(LogAnalysis log) {
     private static final int MAX_INCIDENTS = 5;
     private static final String SLOW = "slow period";
     private static final String ERRORS = "period with failures";
+    private static final String SILENCE = "no traffic";
 
     /** A sentence about some windows, with a word for them in a chart's legend. Without that word, they are not marked. */
     private record Finding(long affected, String text, String kind, int from, int until) {
@@ -77,18 +78,23 @@ public record LogFindings(LogAnalysis log) {
                 .toList();
     }
 
-    /** Returns the options that select or avoid the first period in the findings. */
+    /** Returns the options that select the first period of the findings that has requests, and the options that avoid all their periods. */
     Stream<String> selection() {
         LogPeriod period = log.sources.get(0).period();
-        return period == null
-                ? Stream.empty()
-                : ranked().stream()
-                        .filter(this::hasPeriod)
-                        .limit(1)
-                        .map(first -> "to select the first period in the findings, use --from "
-                                + period.format(log.timeline.boundary(first.from)) + " --until "
-                                + period.format(log.timeline.boundary(first.until))
-                                + avoiding("; to avoid all such periods, use", period));
+        List<Finding> periods = ranked().stream().filter(this::hasPeriod).toList();
+        if (period == null || periods.isEmpty()) {
+            return Stream.empty();
+        }
+        Stream<String> select = periods.stream()
+                .filter(each -> !each.kind.equals(SILENCE))
+                .limit(1)
+                .map(first -> "to examine one period of the findings, use --from "
+                        + period.format(log.timeline.boundary(first.from)) + " --until "
+                        + period.format(log.timeline.boundary(first.until)));
+        return Stream.concat(select, Stream.of(avoiding("to avoid all periods of the findings, use", period)))
+                .filter(hint -> !hint.isEmpty())
+                .reduce((first, second) -> first + "; " + second)
+                .stream();
     }
 
     /** Selects the longest time without a finding. A window beside a finding may be partly affected. */
@@ -168,7 +174,7 @@ public record LogFindings(LogAnalysis log) {
         log.incidents.stream().limit(MAX_INCIDENTS).map(this::of).forEach(findings::add);
         log.saturation.ifPresent(point -> findings.add(new Finding(log.total.requests(), describe(point))));
         log.silences.forEach(
-                gap -> findings.add(during(gap.missed(), "No request arrived", "no traffic", gap.from(), gap.until())));
+                gap -> findings.add(during(gap.missed(), "No request arrived", SILENCE, gap.from(), gap.until())));
         ServerGap.largest(log.symptoms, log.windows.size())
                 .ifPresent(gap -> findings.add(during(
                         0,
@@ -198,7 +204,7 @@ public record LogFindings(LogAnalysis log) {
                 log.total.latency() == null
                         ? "The log has " + Format.count(log.total.requests(), "request") + ", but no known latencies."
                         : "The median latency was " + log.total.text(LatencyFigures::p50)
-                                + (log.total.latency().p99() >= log.total.atLeastFrom()
+                                + (log.total.isLowerBound(LatencyFigures::p99)
                                         ? ", and the p99 was "
                                         : ", and 99% of the requests took at most ")
                                 + log.total.text(LatencyFigures::p99)

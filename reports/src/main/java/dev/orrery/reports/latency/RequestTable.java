@@ -401,6 +401,13 @@ public final class RequestTable {
         return Math.min(last, until);
     }
 
+    /** Returns whether a log has requests after the selected period. */
+    boolean continues() {
+        return sources.stream()
+                .map(LogSource::period)
+                .anyMatch(period -> period != null && period.crossedLimits().anyMatch(limit -> limit == last()));
+    }
+
     long start(int request) {
         return blocks[request / BLOCK].starts[request % BLOCK];
     }

@@ -9,17 +9,23 @@ record Silence(int from, int until, long missed) {
     /** More pauses of a similar length are the rhythm of the traffic. */
     private static final int MAX_SILENCES = 3;
 
-    static List<Silence> in(List<RequestGroup> windows) {
+    /**
+     * Returns the silences, the longest first.
+     *
+     * @param continues whether the log has requests after the last window; otherwise, empty windows at the end only await the last responses
+     */
+    static List<Silence> in(List<RequestGroup> windows, boolean continues) {
         List<Silence> pauses = new ArrayList<>();
+        int count = windows.size();
         int from = 0;
-        for (int until = 0; until < windows.size(); until++) {
-            if (windows.get(until).requests() > 0) {
-                if (until > from && from > 0) {
+        for (int until = 0; until <= count; until++) {
+            if (until == count ? continues : windows.get(until).requests() > 0) {
+                if (until > from) {
                     // The adjacent windows may be partly silent.
                     long before = windows.get(Math.max(0, from - 2)).requests();
-                    long after =
-                            windows.get(Math.min(windows.size() - 1, until + 1)).requests();
-                    pauses.add(new Silence(from, until, Math.min(before, after) * (until - from)));
+                    long after = windows.get(Math.min(count - 1, until + 1)).requests();
+                    long usual = from == 0 ? after : until == count ? before : Math.min(before, after);
+                    pauses.add(new Silence(from, until, usual * (until - from)));
                 }
                 from = until + 1;
             }

@@ -3,6 +3,7 @@ package dev.orrery.reports.latency;
 import static dev.orrery.reports.latency.LogAnalysisTest.analysis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.log.LogOptions;
@@ -12,7 +13,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -83,6 +86,31 @@ final class LogPeriodsTest {
                         .bands().stream()
                                 .map(band -> List.of(band.from() / 1e9, band.until() / 1e9))
                                 .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1m, 4m, 120, 180", "1m, 220s, 120, 160", "3m, 6m, 0, 60", "200s, 6m, 0, 40"})
+    void silenceAtTheEdgeOfAPeriodIsMarked(String from, String until, double start, double end) throws IOException {
+        assertEquals(
+                List.of(List.of(start, end)),
+                new LogFindings(analysis(period(from, until), LOG))
+                        .bands().stream()
+                                .map(band -> List.of(band.from() / 1e9, band.until() / 1e9))
+                                .toList());
+    }
+
+    @Test
+    void steadyLogHasNoSilenceInAnyPeriod() throws IOException {
+        // The last request takes 500s.
+        String log = log(IntStream.range(0, 600)) + "00000";
+        for (int from = 0; from < 500; from += 37) {
+            for (int length : List.of(61, 200, 2000)) {
+                assertEquals(
+                        List.of(),
+                        analysis(period(from + "s", (from + length) + "s"), log).silences,
+                        from + "s for " + length + "s");
+            }
+        }
     }
 
     @Test
@@ -176,5 +204,44 @@ final class LogPeriodsTest {
                             period(null, "2026-03-04T14:00")));
         }
         assertEquals(7200, (table.last() - table.first()) / 1e9, 1);
+    }
+
+    @Test
+    void everySuggestedPeriodHasRequests() throws IOException {
+        for (String hint : new LogFindings(analysis(LOG))
+                .selection()
+                .findFirst()
+                .orElseThrow()
+                .split("; ", -1)) {
+            assertTrue(
+                    analysis(period(option(hint, "--from"), option(hint, "--until")), LOG)
+                                    .total
+                                    .requests()
+                            > 0,
+                    hint);
+        }
+    }
+
+    private static @Nullable String option(String hint, String name) {
+        List<String> words = List.of(hint.split(" ", -1));
+        return words.contains(name) ? words.get(words.indexOf(name) + 1) : null;
+    }
+
+    /** As in JMeter's files, the lines have the start of a request, but are ordered by its end. */
+    @Test
+    void consecutivePeriodsFromZeroHaveEveryRequestOnce() throws IOException {
+        for (int seed = 0; seed < 20; seed++) {
+            int[] latency = new Random(seed).ints(100, 1, 3000).toArray();
+            String log = IntStream.range(0, latency.length)
+                    .boxed()
+                    .sorted(Comparator.comparingInt(i -> 101 * i + latency[i]))
+                    .map(i -> (1_790_000_000_001L + 101L * i) + "," + latency[i])
+                    .collect(Collectors.joining("\n", "start_ms,latency_ms\n", ""));
+            assertEquals(
+                    100,
+                    analysis(period("0s", "3s"), log).total.requests()
+                            + analysis(period("3s", null), log).total.requests(),
+                    "seed " + seed);
+        }
     }
 }

@@ -62,7 +62,7 @@ public final class LogPeriod {
             // Offsets must fall on the same whole seconds as the timestamps.
             origin = start + correction - (correction == 0 ? 0 : Math.floorMod(start + correction, TimeParser.SECOND));
             until = options.until() == null ? until : snap(resolve("--until", options.until()));
-            from = options.from() == null ? from : snap(resolve("--from", options.from()));
+            from = options.from() == null ? from : start(options.from());
         }
         if (options.hasPeriod() && start + Math.max(0, duration) < origin - MAX_DISORDER && isRelative(options)) {
             throw new InvalidLineException(
@@ -88,7 +88,13 @@ public final class LogPeriod {
         return !hasRows && origin != UNKNOWN;
     }
 
-    /** Moves a limit to the nearest whole second if the timestamps are no finer. That selects the same requests. */
+    /** Lines are usually written when requests end, so an offset of zero must include slow requests that started before the first line. */
+    private long start(String text) throws InvalidLineException {
+        long limit = snap(resolve("--from", text));
+        return limit == origin && !CLOCK.matcher(text).matches() ? Long.MIN_VALUE : limit;
+    }
+
+    /** Moves a limit to the nearest whole second if the timestamps are no finer. */
     private long snap(long limit) {
         return correction == 0
                 ? limit
@@ -158,8 +164,8 @@ public final class LogPeriod {
         return !options.hasPeriod() || origin == UNKNOWN
                 ? Stream.empty()
                 : Stream.of("skipped " + Counted.of(earlier + later, "line") + " outside the period"
-                        + (options.from() == null ? "" : " from " + format(from))
+                        + (from == Long.MIN_VALUE ? "" : " from " + format(from))
                         + (options.until() == null ? "" : " until " + format(until))
-                        + "; the log starts at " + format(origin));
+                        + "; the first request in the file started at " + format(origin));
     }
 }
