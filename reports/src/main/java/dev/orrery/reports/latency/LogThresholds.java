@@ -81,7 +81,7 @@ public final class LogThresholds {
         }
         if (!threshold.holds(value)) {
             boolean isLowerBound = measure.isLatency()
-                    && group.atLeastFrom() < (measure == MetricKind.MEAN ? Long.MAX_VALUE : value.longValue() + 1);
+                    && group.isLowerBound(latency -> measure == MetricKind.MEAN ? latency.max() : value.longValue());
             return isLowerBound && threshold.mayHoldAbove(value)
                     ? result(threshold, "only a lower bound, because requests timed out", Verdict.INCONCLUSIVE)
                     : result(threshold, text, Verdict.FAIL);

@@ -55,7 +55,7 @@ record RequestGroup(
     }
 
     String meanText() {
-        return latency == null ? "-" : new Measured(latency.mean(), latency.max() >= atLeastFrom).text();
+        return latency == null ? "-" : new Measured(latency.mean(), isLowerBound(LatencyFigures::max)).text();
     }
 
     String p95Text() {
