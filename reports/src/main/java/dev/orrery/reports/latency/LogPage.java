@@ -25,6 +25,7 @@ final class LogPage {
                     threshold.name() + " " + threshold.limit() + ": "
                             + Durations.brief(threshold.value(), threshold.limit()));
         }
+        report.plots().stream().limit(1).forEach(page::mainChart);
         report.facts().forEach(fact -> page.tile(fact.name(), fact.value(), fact.detail()));
 
         if (report.findings().size() > 1) {
@@ -34,8 +35,10 @@ final class LogPage {
         List<Table> tables = report.tables().apply(MAX_ROWS);
         tables.stream().limit(1).forEach(page::lead);
         report.notes().forEach(note -> page.note("Note: " + note + "."));
-        page.section("charts", "Charts");
-        report.plots().forEach(page::chart);
+        if (report.plots().size() > 1) {
+            page.section("charts", "More charts");
+            report.plots().stream().skip(1).forEach(page::chart);
+        }
         tables.stream().skip(1).forEach(page::section);
         page.folded("method", "How this was measured");
         page.list(report.sources().stream()

@@ -72,6 +72,11 @@ public final class PageFrame {
         return mainChart;
     }
 
+    /** Adds the chart on the first screen, with its title. */
+    public void mainChart(Plot plot) {
+        Section.chart(mainChart, plot);
+    }
+
     /** Starts a section above the navigation, for the main table or a failure. */
     public Markup lead(String id, String heading) {
         return start(leading, id, heading);

@@ -103,6 +103,13 @@ final class PageLayoutTest {
     }
 
     @Test
+    void logReportOpensWithItsLatencyChart() {
+        orrery("report EXAMPLES/latency/after.log.gz --no-charts --out OUT");
+        int bottom = pixels(open(folder.resolve("report.html"), 1280, 900), ".picture", "bottom");
+        assertTrue(bottom <= 900, bottom + " px");
+    }
+
+    @Test
     void ringReportIsShort() throws IOException {
         Chromium browser = openRun("ring-churn --seed 1");
         assertTimelineIsFirst(browser);

@@ -127,7 +127,7 @@ public record AxisLayout(Scale scale, double low, double high, List<Tick> ticks)
     /** Returns a layout of percentiles whose positions are the number of nines. */
     private static AxisLayout percentiles(double highest) {
         double high = 1.02 * Math.max(1, nines(Math.min(highest, 99.999_999)));
-        List<Tick> ticks = new ArrayList<>(List.of(new Tick(0, "min"), new Tick(nines(50), "p50"), new Tick(1, "p90")));
+        List<Tick> ticks = new ArrayList<>(List.of(new Tick(nines(50), "p50"), new Tick(1, "p90")));
         String label = "p99";
         for (int power = 2; power <= high; power++) {
             ticks.add(new Tick(power, label));
