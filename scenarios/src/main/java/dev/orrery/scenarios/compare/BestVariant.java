@@ -51,10 +51,12 @@ public record BestVariant(List<Variant> leaders, String sentence) {
             clauses.add(ties.isEmpty() ? "not all of its runs pass" : "at least one has runs that do not pass");
         }
         all.stream().filter(other -> !leaders.contains(other)).findFirst().ifPresent(other -> {
-            List<String> costs = VariantResult.of(other, leaders.get(0), measures.stream())
-                    .costs()
-                    .limit(MAX_COSTS)
-                    .toList();
+            VariantResult win = VariantResult.of(other, leaders.get(0), measures.stream());
+            if (ties.isEmpty() && win.decidingRank() == Rank.INTERNAL) {
+                clauses.add("it beats " + label.apply(other.variant())
+                        + " on an internal metric, not on the results for clients");
+            }
+            List<String> costs = win.costs().limit(MAX_COSTS).toList();
             if (!costs.isEmpty()) {
                 clauses.add("compared with " + label.apply(other.variant()) + ", "
                         + (ties.isEmpty() ? "it" : labels.get(0)) + " costs " + Counted.listed(costs));

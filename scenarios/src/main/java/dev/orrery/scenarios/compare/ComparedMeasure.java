@@ -36,6 +36,8 @@ public record ComparedMeasure(Kind kind, MetricKind measure, String name) implem
         WHOLE_RUN,
         /** Any other latency. */
         OPERATION_LATENCY,
+        /** The percentage of answered requests in a leader election, which omits the time without a leader. */
+        LEADER_REQUESTS,
         /** A metric of the clients in one zone. */
         ZONE,
         EVENT,
@@ -70,6 +72,7 @@ public record ComparedMeasure(Kind kind, MetricKind measure, String name) implem
     /** Returns whether the table of variants shows this metric. */
     boolean isColumn() {
         return Rank.of(this) == Rank.SERVICE
+                || kind == Kind.LEADER_REQUESTS
                 || (kind == Kind.WHOLE_RUN && (measure == MetricKind.UNAVAILABLE || name.matches(".*\\.p(50|99)")));
     }
 

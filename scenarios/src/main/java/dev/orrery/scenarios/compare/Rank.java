@@ -23,7 +23,7 @@ enum Rank {
         return switch (metric.kind()) {
             case CHECK -> CHECKS;
             case THRESHOLD -> THRESHOLDS;
-            case FAILED_RUNS, OPERATION_LATENCY, ZONE, EVENT, OWN -> NONE;
+            case FAILED_RUNS, OPERATION_LATENCY, LEADER_REQUESTS, ZONE, EVENT, OWN -> NONE;
             case WHOLE_RUN -> of(metric.measure());
         };
     }

@@ -23,7 +23,6 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.NoteCounter;
 import dev.orrery.scenarios.run.RunMetrics;
-import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.Leadership;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -101,9 +100,7 @@ record RunFigures(
     private static Map<Metric, Kind> compared(FinishedRun run, RunMetrics metrics, NoteCounter notes) {
         Map<Metric, Kind> all = new LinkedHashMap<>();
         // The standbys of a leader election are meant to wait, and a job has its own metrics.
-        String main = run.result().lock() instanceof Leadership || run.result().lock() instanceof JobRuns
-                ? ""
-                : run.requests().mainOperation();
+        String main = run.result().lock() != null ? "" : run.requests().mainOperation();
         for (MetricKind measure : MetricKind.LIMITED) {
             Kind kind =
                     measure.isLatency() && !main.equals(LatencyFigures.ALL) ? Kind.OPERATION_LATENCY : Kind.WHOLE_RUN;
@@ -111,7 +108,9 @@ record RunFigures(
                 Metric.usual(measure, ALL_OPERATIONS, Part.WHOLE).forEach(metric -> all.put(metric, kind));
             }
         }
-
+        if (run.result().lock() instanceof Leadership) {
+            all.replaceAll((metric, kind) -> metric.measure() == MetricKind.ANSWERED ? Kind.LEADER_REQUESTS : kind);
+        }
         for (String f : run.requests().ledger().timedByName().keySet()) {
             Metric.usual(MetricKind.PERCENTILE, f, Part.WHOLE)
                     .forEach(metric ->

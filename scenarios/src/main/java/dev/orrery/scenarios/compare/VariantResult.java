@@ -66,7 +66,7 @@ public record VariantResult(Variant variant, List<Difference> differences) {
                         .thenComparingDouble(each -> -each.change()));
     }
 
-    private Rank decidingRank() {
+    Rank decidingRank() {
         return ranked().filter(Difference::isCertain)
                 .map(this::rank)
                 .findFirst()

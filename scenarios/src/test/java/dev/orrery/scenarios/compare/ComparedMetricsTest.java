@@ -86,6 +86,19 @@ final class ComparedMetricsTest {
     }
 
     @Test
+    void deposedLeadersFailedRequestsDoNotOutweighAFasterTakeover() {
+        String keys =
+                "system: {name: central-lock, options: {lease: %s}}, workload: {name: leader-election, options: {length: 100ms}},"
+                        + " faults: [{pause: holder, at: 600ms, for: 600ms}, {kill: holder, at: 1500ms}]";
+        VariantResult shorter = compare(keys.formatted("2s"), keys.formatted("300ms"), "12");
+
+        assertEquals(
+                -1,
+                Math.signum(named(shorter.differences(), "answered").figures().variant() - 100));
+        assertEquals("better", shorter.words(), "seeds 0 to 11");
+    }
+
+    @Test
     void outcomesAreJudgedByAnsweredAlone() {
         List<Difference> rows =
                 compare(RAFT, RAFT + ", faults: [{kill: all, at: 1s}]", "12").differences();
@@ -123,5 +136,24 @@ final class ComparedMetricsTest {
                 Difference.Certainty.CUT_SHORT, named(rows, "op-latency.p99").certainty(), "seeds 0 and 1");
         assertFalse(named(rows, "op-latency.p50").variant().atLeast(), "seeds 0 and 1");
         assertTrue(named(rows, "op-latency.p99").baseline().atLeast(), "seeds 0 and 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "', network: {latency: 20ms}', false"})
+    void winByBalanceAloneIsQualified(String slower, boolean isQualified) {
+        String keys = "system: {name: load-balancer, options: {policy: %s}}, workload: {name: requests, keys: 1}";
+        List<Variant> variants = List.of(
+                new Variant("a", subject(keys.formatted("round-robin"))),
+                new Variant("b", subject(keys.formatted("hash") + slower)));
+        BestVariant best = PairedRuns.compare(
+                        new ComparisonState(variants, SeedRange.parse("12")),
+                        1,
+                        Long.MAX_VALUE,
+                        Progress.NONE,
+                        () -> {})
+                .best();
+
+        assertEquals(variants.subList(0, 1), best.leaders(), "seeds 0 to 11");
+        assertEquals(isQualified, best.sentence().contains("for clients"), best::sentence);
     }
 }
