@@ -87,6 +87,27 @@ final class RingDurabilityTest {
     }
 
     @Test
+    void warningRecommendsOnlyChecksThatAreMissing() throws IOException {
+        Outcome outcome = execute(
+                true,
+                "",
+                "run",
+                "--quiet",
+                "--set",
+                "workload.rate=5/s",
+                "--set",
+                "checks=[no-resurrection, monotonic-reads]");
+        assertShows(outcome, 0, "read-your-writes");
+        assertFalse(outcome.out().contains("monotonic-reads"), outcome::toString);
+    }
+
+    @Test
+    void reportQualifiesTheBalanceAsTheSummaryDoes() throws IOException {
+        assertShows(execute(true, "", "run"), 0, "partly chance");
+        assertTrue(Files.readString(directory.resolve("ring/0x1/report.html")).contains("partly chance"));
+    }
+
+    @Test
     void sweepAndComparisonWarnAboutStaleReadsToo() throws IOException {
         assertShows(execute(true, "", "sweep", "--seeds", "2"), 0, "in 2 of 2 seeds, for example: these quorums");
         assertShows(execute(true, "", "compare", "--seeds", "2", "--set", "network.latency=2ms"), 0, "these quorums");

@@ -163,7 +163,8 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                         .filter(server -> server.name.equals(peak.server))
                         .findFirst())
                 .filter(server -> 10 * server.fairRequests < 9 * longestPresence() * server.weight)
-                .map(server -> "the ratio for requests covers only the time in which " + server.name + " was running");
+                .map(server ->
+                        "the ratio for requests covers only the time in which " + server.name + " served requests");
     }
 
     private Optional<String> tooFewKeys() {

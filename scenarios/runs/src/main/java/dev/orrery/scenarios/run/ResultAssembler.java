@@ -78,9 +78,12 @@ final class ResultAssembler {
         if (!subject.scenario().hunt()) {
             warnings.addAll(SettingWarnings.of(played, requests, outcome.verdict(), hasViolation()));
             warnings.addAll(played.kind().warnings());
+            if (lock instanceof JobRuns job && job.missed() > 0) {
+                SettingWarnings.timedOutJob(requests.ledger()).ifPresent(warnings::add);
+            }
         }
         if (outcome.verdict() == Verdict.PASS && !verdicts.notGuaranteed.isEmpty()) {
-            warnings.add(SettingWarnings.STALE_READS);
+            warnings.add(SettingWarnings.staleReads(scenario));
         }
         warnings.addAll(figures.plan.warnings(FaultWarning.Topic.STEP));
         RunResult result = new RunResult(

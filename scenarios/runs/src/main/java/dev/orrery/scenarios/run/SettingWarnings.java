@@ -26,11 +26,31 @@ import java.util.stream.Collectors;
 
 /** The warnings about settings, often defaults, that made a run differ from the experiment that its scenario seems to describe. */
 final class SettingWarnings {
-    static final FaultWarning STALE_READS = FaultWarning.ofSetting(
-            "system.options",
-            "these quorums allow stale reads: to fail on them, list read-your-writes and monotonic-reads under 'checks'");
+    private static final List<String> STALE_READ_CHECKS = List.of("read-your-writes", "monotonic-reads");
 
     private SettingWarnings() {}
+
+    /** Returns the warning for quorums that allow stale reads, with the checks for them that a scenario lacks. */
+    static FaultWarning staleReads(Scenario scenario) {
+        List<String> missing = new ArrayList<>(STALE_READ_CHECKS);
+        scenario.checks().forEach(check -> missing.remove(check.name()));
+        String advice = ": to fail on them, list " + String.join(" and ", missing)
+                + " under 'checks', beside the checks that you want to keep";
+        return FaultWarning.ofSetting(
+                "system.options", "these quorums allow stale reads" + (missing.isEmpty() ? "" : advice));
+    }
+
+    /** Returns a warning if a scheduled job timed out, because the history does not show whether it wrote afterwards. */
+    static Optional<FaultWarning> timedOutJob(RequestLedger ledger) {
+        return ledger.all().stream()
+                .filter(job -> job.name().equals("job") && job.timedOut())
+                .findFirst()
+                .map(
+                        job -> FaultWarning.ofSetting(
+                                "workload.timeout",
+                                "the job of " + job.client() + " timed out at " + Durations.brief(job.endedAt())
+                                        + ", so it counts as not completed, even if it wrote afterwards: if it was only slow or paused, raise 'workload.timeout'"));
+    }
 
     static List<FaultWarning> of(PlayedRun played, RequestMetrics requests, Verdict verdict, boolean hasViolation) {
         RunSetup setup = played.setup();

@@ -214,4 +214,19 @@ final class ScheduledJobTest {
         RunResult result = schedule(CENTRAL, 2, "length: 1s", "thresholds: {takeover: \"< 1s\"}");
         assertTrue(result.thresholds().get(0).value().startsWith("needs the leader-election workload"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"pause, 1s, 0, false", "pause, 5s, 1, true", "kill, 5s, 1, false"})
+    void periodThatIsMissedByATimeoutHasAWarning(String fault, String length, long missed, boolean warns) {
+        RunResult result = schedule(
+                "redlock, options: {ttl: 8s}",
+                2,
+                "length: 2s",
+                "faults: [{%s: holder, at: 11s, for: %s}]".formatted(fault, length));
+        assertEquals(missed, ((JobRuns) Objects.requireNonNull(result.lock())).missed());
+        assertEquals(
+                warns,
+                result.plan().caveats().stream()
+                        .anyMatch(warning -> warning.key().equals("workload.timeout")));
+    }
 }
