@@ -95,6 +95,13 @@ final class LockDefaultsTest {
     }
 
     @Test
+    void deadServerFailsOnlyALimitOnTheOutage() {
+        String text = CENTRAL + "faults: [{kill: n1, at: 1s}]\nduration: 25s";
+        assertVerdict(Verdict.PASS, text);
+        assertVerdict(Verdict.FAIL, text + "\nthresholds: {unavailable: '< 20s'}");
+    }
+
+    @Test
     void workloadTakesThePermitsFromTheSystem() {
         String text = "system: {name: raft-lock, options: {permits: 2}}\nduration: 1s\n"
                 + "workload: {name: critical-section, think: 10ms";

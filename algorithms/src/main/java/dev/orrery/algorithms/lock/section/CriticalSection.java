@@ -180,7 +180,8 @@ public final class CriticalSection implements WorkloadProvider {
                     "bounded-bypass",
                     "A waiting request is overtaken by no more later requests than the workload's most-bypasses"
                             + " option allows. A violation means that a client may starve, as with a lock that is"
-                            + " granted to any client whose request arrives at the right moment.",
+                            + " granted to any client whose request arrives at the right moment. A client that is partitioned"
+                            + " from the lock is overtaken too, even if the lock is fair.",
                     () -> new BoundedBypass(options.get(MAX_BYPASSES))));
         }
         if (options.get(GUARDS).equals(BANK)) {
