@@ -5,15 +5,15 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
-import org.junit.jupiter.api.Tag;
 
 /** The rules of the architecture for this module, which the normal build does not see. */
 @AnalyzeClasses(packages = "dev.orrery.play", importOptions = ImportOption.DoNotIncludeTests.class)
-@Tag("long")
-@Tag("browser")
-@Tag("sample")
+@ArchTag("long")
+@ArchTag("browser")
+@ArchTag("sample")
 final class PlayArchitectureTest {
 
     @ArchTest
