@@ -97,10 +97,12 @@ final class PluginsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"run, 0, 1", "explain, 1, 0", "shrink, 0, 0"})
-    void printedLineAppearsAtMostOnceWithSeed1(String command, int inResult, int inErrors) throws Exception {
+    @CsvSource({"run, 1, 0, 1", "explain, 0, 1, 0", "shrink, 0, 0, 0"})
+    void printedLineAppearsAtMostOnceWithSeed1(String command, int exitCode, int inResult, int inErrors)
+            throws Exception {
         Files.writeString(directory.resolve("a.yaml"), STORE.formatted(1000));
         Program.Outcome outcome = orrery("-Dnaive.prints=true", command + " a.yaml");
+        assertEquals(exitCode, outcome.exitCode(), outcome::err);
         assertEquals(
                 List.of(inResult, inErrors),
                 Stream.of(outcome.out(), outcome.err())

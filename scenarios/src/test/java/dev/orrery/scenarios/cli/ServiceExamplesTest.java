@@ -84,6 +84,9 @@ final class ServiceExamplesTest extends ServiceRuns {
         assertFalse(output.contains("even without faults"), output);
 
         orrery(0, "run", scenario, "--seed=" + seed, "--set", setting, "--out", file("passing"));
+        assertEquals(
+                List.of(),
+                SavedRun.result(directory.resolve("passing/latest")).plan().neverFired());
     }
 
     /** Skips the test unless each name is an installed program, Python package or jar, or a path in the example. */

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -108,9 +109,10 @@ final class SummaryHintsTest {
                             directory.resolve("a.yaml"),
                             "{name: a, seed: 1, duration: 12s, " + keys.formatted(value) + "}")
                     .toString();
-            String out = CommandLineRun.orrery(
-                            command, file, command.equals("run") ? "--out=" + directory : "--budget=1h")
-                    .out();
+            var outcome =
+                    CommandLineRun.orrery(command, file, command.equals("run") ? "--out=" + directory : "--budget=1h");
+            assertTrue(List.of(0, 1, 3).contains(outcome.exitCode()), outcome::toString);
+            String out = outcome.out();
             assertEquals(
                     value.equals(met),
                     out.lines()

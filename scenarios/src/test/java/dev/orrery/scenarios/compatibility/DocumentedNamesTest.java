@@ -26,9 +26,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** The reference has every released command, option, exit code, scenario key and JSON field. */
 final class DocumentedNamesTest {
-    /** Commands that print fields which the lists of the releases do not reach. */
-    private static final List<String> MORE_COMMANDS = List.of();
-
     @Test
     void releasedOptionsAndExitCodesAreInTheSectionOfTheirCommand() throws IOException {
         NavigableMap<String, String> sections = new TreeMap<>();
@@ -114,7 +111,6 @@ final class DocumentedNamesTest {
     /** Returns the commands to run, each with the fields that it printed in any release. */
     private static Map<String, Set<String>> releasedFields() {
         Map<String, Set<String>> commands = new TreeMap<>();
-        MORE_COMMANDS.forEach(command -> commands.put(command, new TreeSet<>()));
         for (String list : List.of(
                 "offered-fields.txt",
                 "offered-fields-0.3.0.txt",

@@ -125,10 +125,11 @@ final class AnyOptionsTest {
                 system.operations().contains("transfer") ? "bank, mix: {transfer: 1}" : "register, mix: {write: 1}";
         String text = "system: %s\nworkload: {clients: 1, think: 10s, timeout: 20s, name: %s}\nduration: 25s"
                 .formatted(system.name(), workload);
-        for (String mode : settings(
+        List<String> modes = settings(
                 system,
                 option -> option.form() instanceof Option.Form.Choice
-                        && !option.name().equals("mutant"))) {
+                        && !option.name().equals("mutant"));
+        for (String mode : modes.isEmpty() ? List.of("name=only-mode") : modes) {
             for (String duration : settings(system, option -> option.initial().endsWith("ms"))) {
                 Scenario scenario = DefaultsTest.read(text, mode, duration).scenario();
                 assertTrue(

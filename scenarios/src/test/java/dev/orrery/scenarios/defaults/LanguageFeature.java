@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.defaults;
 
-import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.KeyEffects;
 import dev.orrery.sim.system.Option;
@@ -24,19 +24,21 @@ public record LanguageFeature(String name, List<SystemProvider> systems, List<St
             .toList();
 
     static final List<LanguageFeature> THRESHOLDS =
-            Measure.LIMITED.stream().map(LanguageFeature::threshold).toList();
+            MetricKind.LIMITED.stream().map(LanguageFeature::threshold).toList();
 
     /** Every feature. */
     public static final List<LanguageFeature> ALL =
             Stream.of(KEYS, THRESHOLDS, options()).flatMap(List::stream).toList();
 
-    private static LanguageFeature threshold(Measure measure) {
-        String limit = measure == Measure.ANSWERED ? "> 95%" : measure.unit().example();
+    private static LanguageFeature threshold(MetricKind measure) {
+        String limit = measure == MetricKind.ANSWERED ? "> 95%" : measure.unit().example();
+        String needs = measure == MetricKind.HIT_RATE ? "system: {options: {cache-size: 5}}\n" : "";
         return new LanguageFeature(
                 "metric " + measure.word(),
                 BuiltInSystems.all(),
                 Stream.of("", ", from: 2s", ", until: 3s")
-                        .map(part -> "thresholds: {%s: {limit: '%s'%s}}".formatted(measure.example(), limit, part))
+                        .map(part ->
+                                needs + "thresholds: {%s: {limit: '%s'%s}}".formatted(measure.example(), limit, part))
                         .toList());
     }
 

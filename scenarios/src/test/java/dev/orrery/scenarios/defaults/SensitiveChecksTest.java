@@ -31,6 +31,9 @@ final class SensitiveChecksTest {
     private static final long DELAY = 10_000_000_000L;
     private static final int SEEDS = 10;
 
+    /** Later faults rarely show these failures: the first needs the initial election, and the second occurs in 3% of the seeds. */
+    private static final List<String> RARE = List.of("raft-vote-without-log-check-shrunk", "ignoring-removed");
+
     /** Returns the failing scenarios whose faults can move, because they all have fixed times and nothing else has. */
     static Stream<Named<Scenario>> scenarios() throws IOException {
         List<String> texts =
@@ -42,6 +45,7 @@ final class SensitiveChecksTest {
                 .filter(text -> text.contains("\nexpect:"))
                 .flatMap(text -> WidenedScenario.read(text).stream())
                 .filter(scenario -> !scenario.system().isExternal()
+                        && !RARE.contains(scenario.name())
                         && scenario.network().deliveries().isEmpty()
                         && scenario.workload().planned().isEmpty()
                         && !scenario.faults().faults().isEmpty()
@@ -60,11 +64,9 @@ final class SensitiveChecksTest {
                         "system: {name: raft-kv}\nworkload: {name: register}\nduration: 10s\nfaults: [{kill: {target: n2, disk: keep, restart-after: 2s}, at: 1s}]")
                 .faults()
                 .faults();
-        if (LongStream.range(0, 3).allMatch(seed -> fails(scenario, List.of(), seed))) {
-            assertTrue(LongStream.range(0, SEEDS).anyMatch(seed -> fails(scenario, pause, seed)), "after a pause");
-            if (scenario.system().provider().tolerates("kill", scenario.system().options())) {
-                assertTrue(LongStream.range(0, SEEDS).anyMatch(seed -> fails(scenario, crash, seed)), "after a crash");
-            }
+        assertTrue(LongStream.range(0, SEEDS).anyMatch(seed -> fails(scenario, pause, seed)), "after a pause");
+        if (scenario.system().provider().tolerates("kill", scenario.system().options())) {
+            assertTrue(LongStream.range(0, SEEDS).anyMatch(seed -> fails(scenario, crash, seed)), "after a crash");
         }
     }
 

@@ -189,7 +189,7 @@ public final class WidenedScenario {
     private static boolean isUseful(Scenario scenario) {
         return !scenario.system().isExternal()
                 && scenario.thresholds().stream()
-                        .allMatch(limit -> limit.measure()
+                        .allMatch(limit -> limit.kind()
                                 .unmetNeed(scenario.system(), scenario.workload())
                                 .isEmpty());
     }

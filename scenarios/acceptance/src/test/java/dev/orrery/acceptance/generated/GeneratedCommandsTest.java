@@ -1,6 +1,7 @@
 package dev.orrery.acceptance.generated;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.orrery.scenarios.defaults.WidenedScenario;
 import dev.orrery.scenarios.seeds.SeedRange;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,23 @@ final class GeneratedCommandsTest {
     void satisfiesTheProperties(long seed, @TempDir Path directory) throws IOException {
         Workspace space = new Workspace(directory, WidenedScenario.of(seed));
         assertAll("seed " + seed + "\n" + space.text, () -> assertAll(properties(space, seed)));
+    }
+
+    /** Generated scenarios may all pass, and then nothing would be shrunk. */
+    @Test
+    @Tag("slow")
+    void knownFailureSatisfiesThePropertiesOfAShrunkCase(@TempDir Path directory) throws IOException {
+        List<Executable> properties = ShrinkProperties.all(new Workspace(directory, """
+                name: stale
+                system: {name: dynamo-kv, nodes: 3, options: {read-quorum: 1, write-quorum: 1}}
+                duration: 3s
+                workload: {name: mv-register, rate: 100/s}
+                faults: [{partition: {target: n1}, at: 500ms, for: 2s}]
+                checks: [read-your-writes]
+                """));
+
+        assertFalse(properties.isEmpty(), "seeds 0..2");
+        assertAll(properties);
     }
 
     private static List<Executable> properties(Workspace space, long seed) throws IOException {

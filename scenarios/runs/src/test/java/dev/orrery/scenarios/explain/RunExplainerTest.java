@@ -206,11 +206,14 @@ final class RunExplainerTest {
         SlowOperations slow = Objects.requireNonNull(
                 EXPLAINING.explain(overloaded, new Seed(1)).orElseThrow().slow());
 
-        assertTrue(
+        assertEquals(
+                List.of(false),
                 slow.operations().stream()
                         .filter(waiting -> waiting.operation().outcome() != Outcome.OK)
                         .flatMap(waiting -> waiting.requests().stream())
-                        .noneMatch(request -> request.result().contains("Served")),
+                        .map(request -> request.result().contains("Served"))
+                        .distinct()
+                        .toList(),
                 slow::toString);
     }
 
@@ -276,10 +279,12 @@ final class RunExplainerTest {
 
         // The servers are still starting at 0, and a client stops waiting for its last request.
         assertEquals(
-                List.of(),
+                List.of(true),
                 Objects.requireNonNull(explanation.slow()).operations().stream()
                         .flatMap(waiting -> waiting.requests().stream().limit(4))
-                        .filter(request -> request.at() > 0 && !request.result().startsWith("response"))
+                        .filter(request -> request.at() > 0)
+                        .map(request -> request.result().startsWith("response"))
+                        .distinct()
                         .toList());
     }
 
