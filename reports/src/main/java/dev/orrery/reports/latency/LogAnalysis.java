@@ -173,7 +173,7 @@ public final class LogAnalysis {
         endpointSymptoms = rows.endpoints();
         saturation = Saturation.in(table, this);
         incidents = Incidents.in(rows, timeline.windows);
-        silences = Silence.in(windows, table.continues());
+        silences = Silence.in(windows, timeline, table.continues());
     }
 
     /** Chooses at random within each stride, because a fixed position could always hit the same step of a load test. */

@@ -10,11 +10,11 @@ record Silence(int from, int until, long missed) {
     private static final int MAX_SILENCES = 3;
 
     /**
-     * Returns the silences, the longest first.
+     * Returns the silences, the longest first. Only whole windows count as missed, because the last window may be a sliver between two requests.
      *
      * @param continues whether the log has requests after the last window; otherwise, empty windows at the end only await the last responses
      */
-    static List<Silence> in(List<RequestGroup> windows, boolean continues) {
+    static List<Silence> in(List<RequestGroup> windows, Timeline timeline, boolean continues) {
         List<Silence> pauses = new ArrayList<>();
         int count = windows.size();
         int from = 0;
@@ -25,7 +25,8 @@ record Silence(int from, int until, long missed) {
                     long before = windows.get(Math.max(0, from - 2)).requests();
                     long after = windows.get(Math.min(count - 1, until + 1)).requests();
                     long usual = from == 0 ? after : until == count ? before : Math.min(before, after);
-                    pauses.add(new Silence(from, until, usual * (until - from)));
+                    long whole = timeline.end(until - 1) / timeline.windows.width() - from;
+                    pauses.add(new Silence(from, until, usual * whole));
                 }
                 from = until + 1;
             }

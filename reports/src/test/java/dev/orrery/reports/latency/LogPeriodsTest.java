@@ -113,6 +113,19 @@ final class LogPeriodsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void limitBetweenTwoRequestsMakesNoSilence(int burst) throws IOException {
+        String log = IntStream.range(0, 10_000)
+                .mapToObj(i -> (1_790_000_000_001L + 100L * burst * (i / burst) / 3) + ",5")
+                .collect(Collectors.joining("\n", "start_ms,latency_ms\n", ""));
+        for (int seed = 0; seed < 10; seed++) {
+            int from = 1 + new Random(seed).nextInt(3000);
+            int until = from + 300_000 + 1 + seed * seed * seed;
+            assertEquals(List.of(), analysis(period(from + "ms", until + "ms"), log).silences, "seed " + seed);
+        }
+    }
+
     @Test
     void regularPausesAreNoSilence() throws IOException {
         assertEquals(
