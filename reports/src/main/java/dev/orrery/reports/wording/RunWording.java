@@ -15,6 +15,7 @@ import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -213,6 +214,11 @@ public final class RunWording {
                 new ArrayList<>(List.of("zone", "clients", impact.heading("p50"), impact.heading("p99")));
         heading.addAll(outcomes);
         heading.add("unavailable");
+        if (result.lock() instanceof Leadership) {
+            // The latencies would be the time as a standby.
+            heading.subList(2, 4).clear();
+            rows.forEach(row -> row.subList(2, 4).clear());
+        }
         return new Table("zones", "By client zone", heading, rows);
     }
 

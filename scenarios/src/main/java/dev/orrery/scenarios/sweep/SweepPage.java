@@ -206,7 +206,7 @@ final class SweepPage {
         if (impact.spreads.isEmpty()) {
             return;
         }
-        page.section("seeds", "Outage and latency over the seeds");
+        page.section("seeds", "Results over the seeds");
         List<Line> latencies = new ArrayList<>();
         List<Plot> plots = new ArrayList<>();
         Axis seeds = Axis.percent("seeds at or below (%)");

@@ -9,6 +9,8 @@ import static dev.orrery.scenarios.run.LockRuns.thresholds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.compare.Comparison;
 import dev.orrery.scenarios.compare.ComparisonState;
 import dev.orrery.scenarios.compare.Difference;
@@ -322,5 +324,21 @@ final class LeaderElectionTest {
         assertEquals(
                 "c1 was killed at 30s while it held the lock, whose lease is 15s, plus up to 4.5s for 'expiry-interval', followed by a lock delay of 15s",
                 outages.get(0).reason());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leader-election, false", "critical-section, true"})
+    void zonesDoNotShowTheWaitOfAStandby(String workload, boolean showsWaits) {
+        Table zones = RunWording.zones(run("""
+                name: zones
+                system: {name: central-lock, nodes: {count: 2, zones: [east, west]}}
+                workload: {name: %s, zones: {east: 1, west: 1}}
+                duration: 5s
+                """.formatted(workload)));
+
+        assertEquals(showsWaits, zones.columns().contains("acquire p99"));
+        assertEquals(
+                List.of(zones.columns().size(), zones.columns().size()),
+                zones.rows().stream().map(List::size).toList());
     }
 }
