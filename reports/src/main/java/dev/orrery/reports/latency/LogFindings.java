@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -120,13 +121,28 @@ public record LogFindings(LogAnalysis log) {
     }
 
     private Finding of(Incident incident) {
-        Block block = incident.block();
+        Block block = withRequests(incident);
         return new Finding(
                 incident.rank(),
-                describe(incident) + traffic(block),
+                describe(incident, block) + traffic(block),
                 incident.symptom().isLatency() ? SLOW : ERRORS,
                 block.from(),
                 block.until());
+    }
+
+    /** Limits an incident of the whole log to the windows in which its servers got requests, if that is clearly less than the log. */
+    private Block withRequests(Incident incident) {
+        Block block = incident.block();
+        IntSummaryStatistics used = IntStream.range(block.from(), block.until())
+                .filter(i -> new Block(block.rows(), i, i + 1).total(incident.symptom(), List.of()).requests > 0)
+                .summaryStatistics();
+        return isWholeLog(block) && 10 * (used.getMax() + 1 - used.getMin()) < 9 * log.windows.size()
+                ? new Block(block.rows(), used.getMin(), used.getMax() + 1)
+                : block;
+    }
+
+    private boolean isWholeLog(Block block) {
+        return block.until() - block.from() == log.windows.size();
     }
 
     /** Returns a sentence if clearly more requests started during an incident than in the other windows with traffic. */
@@ -225,8 +241,7 @@ public record LogFindings(LogAnalysis log) {
                 + log.charted(point.peak()).text(LatencyFigures::p50) + ".";
     }
 
-    private String describe(Incident incident) {
-        Block block = incident.block();
+    private String describe(Incident incident, Block block) {
         Cell inside = incident.inside();
         Cell usual = incident.usual();
         String servers = incident.isWholePool() && block.rows().size() > 1
@@ -236,17 +251,16 @@ public record LogFindings(LogAnalysis log) {
                         .sorted()
                         .collect(Collectors.joining(", "));
         String place = incident.endpoint().isEmpty() && !log.servers.isEmpty() ? servers : incident.endpoint();
-        boolean isWholeLog = block.until() - block.from() == log.windows.size();
         String what = (place.isEmpty() ? "" : " to " + RequestGroup.shown(place)) + " "
                 + incident.symptom().words
-                + (isWholeLog ? " the whole time" : between(block.from(), block.until()));
+                + (isWholeLog(block) ? " the whole time" : between(block.from(), block.until()));
         if (incident.symptom() != Symptom.SLOW) {
             return share(incident.affected(), inside.requests, "request") + what + ", against the usual "
                     + RequestGroup.percent(Math.round(usual.sum), usual.requests) + ".";
         }
         return "Requests" + what + ": the mean of " + Format.count(inside.requests, "request") + " was "
                 + Durations.brief(Math.round(inside.meanNanos())) + ", against "
-                + (isWholeLog ? "the others' " : "the usual ")
+                + (isWholeLog(incident.block()) ? "the others' " : "the usual ")
                 + Durations.brief(Math.round(usual.meanNanos())) + "."
                 + (incident.keptRising()
                         ? " The latency kept rising, as in an overload, up to " + Durations.brief(inside.maxNanos) + "."

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.result.Verdict;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -115,6 +116,24 @@ final class ProxyFieldsTest {
                         .replace("N", i < seconds && i % 4 == 0 ? "1" : "0"))
                 .collect(Collectors.joining("\n"));
         assertEquals(periods, new LogFindings(read(log)).bands().size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 60", "180, 240", "300, 540"})
+    void failuresWithoutAServerAreMarkedWhenTheyOccurred(int from, int until) throws IOException {
+        String log = IntStream.range(0, 600)
+                .mapToObj(i -> HAPROXY.replace("00:00.", "%02d:%02d.".formatted(i / 60, i % 60))
+                        .replace("N", "0")
+                        .replaceFirst(i >= from && i < until ? "p/s .* 200" : "$^", "p/<NOSRV> 0/-1/-1/-1/0 503"))
+                .collect(Collectors.joining("\n"));
+        assertEquals(
+                List.of(List.of(from, until)),
+                new LogFindings(read(log))
+                        .bands().stream()
+                                .filter(band -> band.name().contains("failures"))
+                                .map(band -> List.of(
+                                        (int) Math.round(band.from() / 1e9), (int) Math.round(band.until() / 1e9)))
+                                .toList());
     }
 
     @ParameterizedTest
