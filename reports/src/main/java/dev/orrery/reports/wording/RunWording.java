@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The phrases for a run's result. */
 public final class RunWording {
@@ -215,9 +216,11 @@ public final class RunWording {
         heading.addAll(outcomes);
         heading.add("unavailable");
         if (result.lock() instanceof Leadership) {
-            // The latencies would be the time as a standby.
-            heading.subList(2, 4).clear();
-            rows.forEach(row -> row.subList(2, 4).clear());
+            // The latencies and outages would be the time as a standby.
+            Stream.concat(Stream.of(heading), rows.stream()).forEach(row -> {
+                row.remove(row.size() - 1);
+                row.subList(2, 4).clear();
+            });
         }
         return new Table("zones", "By client zone", heading, rows);
     }

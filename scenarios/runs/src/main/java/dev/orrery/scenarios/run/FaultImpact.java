@@ -76,7 +76,10 @@ final class FaultImpact {
                 setup.options.reports() ? setup.simulation().history().zones() : List.<String>of()) {
             RequestMetrics ofZone = metrics.inZone(zone);
             for (Outage outage : ofZone.noticeableOutages()) {
-                periods.of(outage).zoneOutages.merge(ZONE + zone, length(outage, ofZone), FaultImpact::longer);
+                Period period = periods.of(outage);
+                Measured length = length(outage, ofZone);
+                period.zoneOutages.merge(ZONE + zone, length, FaultImpact::longer);
+                extendRecovery(period, period.from, outage, length);
             }
         }
         List<ImpactPeriod> rows = new ArrayList<>(List.of(row(periods.withoutFault, true)));
@@ -101,9 +104,13 @@ final class FaultImpact {
     private void add(Period period, Outage outage) {
         Measured length = length(outage, metrics);
         period.longestOutage = longer(period.longestOutage, length);
-        Measured recovery = period.recovery;
         // An outage starts with the last response, which can be shortly before its fault.
-        long untilItsEnd = outage.to() - Math.min(period.from, outage.from());
+        extendRecovery(period, Math.min(period.from, outage.from()), outage, length);
+    }
+
+    private static void extendRecovery(Period period, long start, Outage outage, Measured length) {
+        Measured recovery = period.recovery;
+        long untilItsEnd = outage.to() - start;
         if (recovery != null && untilItsEnd >= recovery.nanos()) {
             // If a success ended it, only its start is uncertain.
             boolean isEndOpen = length.atLeast()

@@ -192,10 +192,20 @@ record NoticeableOutages(RequestMetrics requests, PlayedRun played) {
         }
         for (RoleChange change : played.setup().reports().roles) {
             boolean isFirst = RoleRank.of(change.role()) == RoleRank.FIRST;
-            if (isFirst && change.at() > (last == null ? outage.from() : last.at()) && change.at() <= outage.to()) {
+            if (isFirst
+                    && change.at() > (last == null ? outage.from() : last.at())
+                    && change.at() <= outage.to()
+                    && !isOtherClient(change.node())) {
                 last = new Turn(change.at(), change.node() + " became " + change.role());
             }
         }
         return last;
+    }
+
+    /** Returns whether a node is a client that sent none of these requests, as in another zone. */
+    private boolean isOtherClient(String node) {
+        return played.clients().stream().anyMatch(client -> client.name().equals(node))
+                && requests.ledger().all().stream()
+                        .noneMatch(request -> request.client().equals(node));
     }
 }

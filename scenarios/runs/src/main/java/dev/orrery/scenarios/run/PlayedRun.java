@@ -3,6 +3,8 @@ package dev.orrery.scenarios.run;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
 import dev.orrery.sim.node.NodeId;
@@ -41,14 +43,14 @@ record PlayedRun(
     }
 
     /** Collects the requests, measured from the end of the warm-up. Call this once. */
-    RequestMetrics requests(boolean isScheduledJob) {
+    RequestMetrics requests(@Nullable LockUsage electionOrJob) {
         History history = setup.simulation().history();
         long now = setup.simulation().now();
         RequestLedger all =
                 kind.ledger().orElseGet(() -> RequestLedger.of(HistoryRequests.of(history.operations(), now), now));
         RequestLedger measured = all.between(kind.origin() + setup.scenario.warmUp(), now);
         WaitingRequests waiting = waiting();
-        RequestLedger counted = isScheduledJob ? JobSkips.asSuccesses(measured, waiting) : measured;
-        return new RequestMetrics(counted, history, waiting, isScheduledJob);
+        RequestLedger counted = electionOrJob instanceof JobRuns ? JobSkips.asSuccesses(measured, waiting) : measured;
+        return new RequestMetrics(counted, history, waiting, electionOrJob);
     }
 }

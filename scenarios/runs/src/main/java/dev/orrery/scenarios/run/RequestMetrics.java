@@ -7,11 +7,15 @@ import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.collection.Bisection;
+import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.exhibit.Leadership;
+import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.LinkFault;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.network.LinkCondition;
+import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
@@ -20,8 +24,8 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -41,20 +45,23 @@ public final class RequestMetrics {
     private final History history;
     private final WaitingRequests waiting;
 
-    /** Whether the clients run a scheduled job. It has missed periods instead of outages, because no client requests the lock between periods. */
-    private final boolean isScheduled;
+    /** The leader election or the scheduled job that the clients run, if any. */
+    private final @Nullable LockUsage electionOrJob;
+
+    /** The metrics of all zones, if these are only one zone's. */
+    private @Nullable RequestMetrics allZones;
 
     // Thresholds and the impact table share these values.
     private @Nullable List<Request> waitingRequests;
     private @Nullable List<Outages.Outage> gaps;
-    private @Nullable Set<Long> failureTimes;
+    private @Nullable NavigableSet<Long> failureTimes;
     private long unusualWait;
 
-    RequestMetrics(RequestLedger ledger, History history, WaitingRequests waiting, boolean isScheduled) {
+    RequestMetrics(RequestLedger ledger, History history, WaitingRequests waiting, @Nullable LockUsage electionOrJob) {
         this.ledger = ledger;
         this.history = history;
         this.waiting = waiting;
-        this.isScheduled = isScheduled;
+        this.electionOrJob = electionOrJob;
     }
 
     /** Returns the requests and the measured period. */
@@ -63,7 +70,7 @@ public final class RequestMetrics {
     }
 
     RequestMetrics with(RequestLedger other) {
-        return new RequestMetrics(other, history, waiting, isScheduled);
+        return new RequestMetrics(other, history, waiting, electionOrJob);
     }
 
     /** Returns the metrics of another period, in virtual nanoseconds. */
@@ -78,7 +85,17 @@ public final class RequestMetrics {
 
     /** Returns the metrics of the clients in a zone, or of all clients if the zone is empty. */
     public RequestMetrics inZone(String zone) {
-        return zone.isEmpty() ? this : only(request -> zone.equals(history.zoneOf(request.client())));
+        if (zone.isEmpty()) {
+            return this;
+        }
+        RequestMetrics part = only(request -> zone.equals(history.zoneOf(request.client())));
+        part.allZones = this;
+        return part;
+    }
+
+    /** A scheduled job has missed periods instead of outages, because no client requests the lock between periods. */
+    private boolean isScheduled() {
+        return electionOrJob instanceof JobRuns;
     }
 
     /** Returns the successful operations. This omits the skips of a job, which succeed only as requests. */
@@ -90,7 +107,7 @@ public final class RequestMetrics {
     /** Returns the requests from which outages are computed. */
     public List<Request> waiting() {
         if (waitingRequests == null) {
-            waitingRequests = isScheduled ? List.of() : waiting.of(ledger);
+            waitingRequests = isScheduled() ? List.of() : waiting.of(ledger);
         }
         return waitingRequests;
     }
@@ -151,7 +168,7 @@ public final class RequestMetrics {
 
     /** Returns the outages that users notice: those that are unusually long or last a second. A startup must last a second. */
     List<Outages.Outage> noticeableOutages() {
-        return gaps().stream()
+        return (allZones != null && waiting.isLock ? withoutContention(allZones) : gaps().stream())
                 .filter(gap -> gap.length() >= SECOND
                         || (isUnusuallyLong(gap.length())
                                 && !isSlowness(gap)
@@ -159,10 +176,36 @@ public final class RequestMetrics {
                 .toList();
     }
 
+    /**
+     * Omits the gaps in which a zone only waited for a lock that other zones held: the waits of standbys, and the gaps without a failure
+     * that are not clearly longer than usual. The median covers runs that are never without a fault.
+     */
+    private Stream<Outages.Outage> withoutContention(RequestMetrics all) {
+        if (electionOrJob instanceof Leadership) {
+            return Stream.empty();
+        }
+        NavigableSet<Long> failures = failureTimes(waiting.withoutLostRaces(waiting()));
+        Predicate<Outages.Outage> hasFailure =
+                gap -> !failures.subSet(gap.from(), false, gap.to(), true).isEmpty();
+        List<Request> granted = all.ledger
+                .only(request -> request.succeeded() && lockStep(request.name()) == LockStep.ACQUIRE)
+                .all();
+        long usual = Math.max(
+                granted.isEmpty() ? 0 : LatencyDistribution.of(granted).quantile(0.5),
+                Outages.longest(gaps().stream()
+                        .filter(gap -> faultsAround(gap).findAny().isEmpty() && !hasFailure.test(gap))
+                        .toList()));
+        return gaps().stream().filter(hasFailure.or(gap -> gap.length() >= clearlyLonger(usual)));
+    }
+
+    /** Returns the faults during a gap and just before it. */
+    private Stream<ExecutedFault> faultsAround(Outages.Outage gap) {
+        return faults().stream().filter(fault -> fault.at() < gap.to() && fault.activeUntil() > gap.from() - SECOND);
+    }
+
     /** Returns whether the only faults during a gap and just before it were delays, beside which it is not unusually long. */
     private boolean isSlowness(Outages.Outage gap) {
-        return faults().stream()
-                .filter(fault -> fault.at() < gap.to() && fault.activeUntil() > gap.from() - SECOND)
+        return faultsAround(gap)
                 .map(fault -> fault.planned().fault().action() instanceof LinkFault.Impaired link
                         && link.condition() instanceof LinkCondition.Late late
                         && gap.length() / Outages.MIN_MEDIANS < late.by().mean())
@@ -193,14 +236,18 @@ public final class RequestMetrics {
                 && possibleLength(seen, failureTimes().contains(seen.to()), next) >= Math.max(nanos, seen.length() + 1);
     }
 
-    private Set<Long> failureTimes() {
+    private NavigableSet<Long> failureTimes() {
         if (failureTimes == null) {
-            failureTimes = waiting().stream()
-                    .filter(request -> request.isFinished() && !request.succeeded())
-                    .map(Request::endedAt)
-                    .collect(Collectors.toCollection(TreeSet::new));
+            failureTimes = failureTimes(waiting());
         }
         return failureTimes;
+    }
+
+    private static NavigableSet<Long> failureTimes(List<Request> requests) {
+        return requests.stream()
+                .filter(request -> request.isFinished() && !request.succeeded())
+                .map(Request::endedAt)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the length of an outage. It is a lower bound if no response followed, or if much of it may have fallen between two requests. */
@@ -293,7 +340,7 @@ public final class RequestMetrics {
     /** Returns the unrounded throughput, longest outage or percentage of requests; empty if there is nothing to measure. */
     public Optional<BigDecimal> value(MetricKind measure) {
         return switch (measure) {
-            case UNAVAILABLE -> isScheduled ? Optional.empty() : Optional.of(BigDecimal.valueOf(longestOutage()));
+            case UNAVAILABLE -> isScheduled() ? Optional.empty() : Optional.of(BigDecimal.valueOf(longestOutage()));
             case THROUGHPUT -> MetricKind.ratio(ledger.responses(), SECOND, ledger.until() - ledger.from());
             default -> measure.of(ledger.counts());
         };

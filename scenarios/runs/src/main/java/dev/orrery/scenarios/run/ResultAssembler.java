@@ -61,7 +61,7 @@ final class ResultAssembler {
                         simulation.history(),
                         setup.cluster().lockTerms(),
                         simulation.now());
-        requests = played.requests(lock instanceof JobRuns);
+        requests = played.requests(lock);
         verdicts = new Verdicts(played);
         checks = played.kind().checks(verdicts, requests.ledger());
     }

@@ -39,7 +39,7 @@ final class WaitingRequests {
     /** By request, the time at which its client started to work, in virtual nanoseconds. */
     private final Map<Integer, Long> workStarts;
 
-    private final boolean isLock;
+    final boolean isLock;
 
     /** By node, the faults that paused it. */
     private final Map<String, List<ExecutedFault>> pauses = new TreeMap<>();
