@@ -88,17 +88,12 @@ final class ArrivalKeys {
         ArrivalSample sample =
                 files.arrivals(values.get(FILE), values.find(FORMAT), values.find(FIELD), values.find(POOL));
         sample.warnings()
-                .forEach(warning ->
-                        scope.problem(ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), inScenarioTerms(warning)));
+                .forEach(warning -> scope.problem(
+                        ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), InputFiles.inScenarioTerms(warning)));
         return new FileForm.Loaded<>(
                 sample.requests(),
                 Counted.of(sample.requests().size(), "request") + " from " + values.get(FILE) + " ("
                         + sample.description() + ")");
-    }
-
-    /** Replaces the command-line option in a message of the log reader with the key that a scenario has for it. */
-    static String inScenarioTerms(String message) {
-        return message.replace(" or --log-format @nginx.conf", "").replace("--log-format", "format:");
     }
 
     static void check(Values values, Scope scope) {

@@ -71,9 +71,13 @@ final class InputFiles implements FileForm.Source {
         try (InputStream in = Files.newInputStream(path(file))) {
             return ArrivalSample.read(RequestReader.open(in, LogOptions.DETECT.withFormat(format)), field, pool);
         } catch (InvalidLineException invalid) {
-            throw new MeasurementException(
-                    invalid.line(), ArrivalKeys.inScenarioTerms(String.valueOf(invalid.getMessage())));
+            throw new MeasurementException(invalid.line(), inScenarioTerms(String.valueOf(invalid.getMessage())));
         }
+    }
+
+    /** Replaces the command-line option in a message of the log reader with the key that a scenario has for it. */
+    static String inScenarioTerms(String message) {
+        return message.replace(" or --log-format @nginx.conf", "").replace("--log-format", "format:");
     }
 
     @Override

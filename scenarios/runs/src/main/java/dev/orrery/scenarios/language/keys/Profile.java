@@ -2,12 +2,15 @@ package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.ShortForms;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlReader;
+import dev.orrery.scenarios.language.form.Choice;
+import dev.orrery.scenarios.language.form.Vocabulary;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,6 +81,15 @@ public enum Profile {
         parts().forEach((name, part) ->
                 descriptions.put(name, ((Scalar) Objects.requireNonNull(part.find(ABOUT))).text()));
         return descriptions;
+    }
+
+    /** Returns the names of the profiles of this kind, given the word that errors use for one of them. */
+    Vocabulary vocabulary(String what) {
+        return new Vocabulary(
+                what,
+                ProblemCode.UNKNOWN_PROFILE,
+                scope -> Optional.of(descriptions().keySet()),
+                () -> Choice.oneOf(descriptions()));
     }
 
     /** Returns the name of the system that stands for a product; empty if the product is unknown. */

@@ -75,9 +75,9 @@ public final class ScenarioKeys {
                     "profile",
                     new ByKind<>(
                             "a profile name such as aws-three-zones, or a mapping such as {name: lan, disk: hdd}",
-                            Vocabularies.profile("profile", Profile.PLACE),
+                            Profile.PLACE.vocabulary("profile"),
                             WorldKeys.profile(),
-                            name -> Vocabularies.profile("profile", Profile.PLACE)),
+                            name -> Profile.PLACE.vocabulary("profile")),
                     scenario -> null,
                     "An environment with measured values for 'network', 'disk' and 'cpu', and matching timeouts."
                             + " Values that you set in the scenario take precedence. Servers and clients without a"

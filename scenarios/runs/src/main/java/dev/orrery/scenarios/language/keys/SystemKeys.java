@@ -184,7 +184,7 @@ final class SystemKeys {
     /** The name of a product, whose profile names the system. */
     static final Key<SystemSpec, String> LIKE = Key.<SystemSpec, String>of(
                     "like",
-                    Vocabularies.profile("product", Profile.PRODUCT),
+                    Profile.PRODUCT.vocabulary("product"),
                     system -> null,
                     "A product profile to use instead of 'name'. It selects a system and applies the product's"
                             + " default options, message costs and warm-up. Values that you set in the scenario take"

@@ -105,15 +105,6 @@ final class Vocabularies {
 
     private Vocabularies() {}
 
-    /** Returns the names of the profiles of a kind. */
-    static Vocabulary profile(String what, Profile kind) {
-        return new Vocabulary(
-                what,
-                ProblemCode.UNKNOWN_PROFILE,
-                scope -> Optional.of(kind.descriptions().keySet()),
-                () -> Choice.oneOf(kind.descriptions()));
-    }
-
     private static Optional<Collection<String>> nodes(Scope scope) {
         return scope.known(Facts.SERVERS)
                 .flatMap(servers -> scope.known(Facts.CLIENTS).map(clients -> {

@@ -112,15 +112,12 @@ final class WorldKeys {
     /** Returns the form of a place with another disk; its value is the name of the place. */
     static Shape<String> profile() {
         Key<String, String> name = Key.<String, String>of(
-                        "name",
-                        Vocabularies.profile("profile", Profile.PLACE),
-                        place -> place,
-                        "The name of the environment.")
+                        "name", Profile.PLACE.vocabulary("profile"), place -> place, "The name of the environment.")
                 .required()
                 .examples("lan", "aws-three-zones");
         Key<String, String> disk = Key.<String, String>of(
                         "disk",
-                        Vocabularies.profile("disk", Profile.DISK),
+                        Profile.DISK.vocabulary("disk"),
                         place -> null,
                         "A disk profile to use instead of the environment's default disk.")
                 .defaultDescription("the environment's default disk")
