@@ -56,7 +56,11 @@
         <include>sim-core/src/test/java/dev/orrery/sim/ReadmeTourTest.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/language/keys/ScenarioReader.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/Runs.java</include>
-        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/WorkloadRun.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/observe/NoteRecorder.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/play/WorkloadRun.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/measure/MeasuredRun.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/judge/JudgedRun.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/advise/Advice.java</include>
         <include>sim-core/src/main/java/dev/orrery/sim/engine/EventLoop.java</include>
         <include>sim-core/src/main/java/dev/orrery/sim/runtime/Dispatch.java</include>
         <include>algorithms/src/main/java/dev/orrery/algorithms/raft/RaftServer.java</include>

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.run.NodeLog;
+import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.Operation;
 import org.jspecify.annotations.Nullable;
@@ -70,10 +71,10 @@ public final class RedactedRun {
     private NodeLog.Line line(NodeLog.Line line) {
         String text = line.text();
         String shown = switch (line.source()) {
-            case NodeLog.FAULT -> text;
-            case NodeLog.ORRERY -> redaction.inSentence(text);
-            case NodeLog.FAILED -> redaction.inMessage(text);
-            default -> text.startsWith(NodeLog.REMARK) ? redaction.inSentence(text) : redaction.inText(text);
+            case ProgramOutput.FAULT -> text;
+            case ProgramOutput.ORRERY -> redaction.inSentence(text);
+            case ProgramOutput.FAILED -> redaction.inMessage(text);
+            default -> text.startsWith(ProgramOutput.REMARK) ? redaction.inSentence(text) : redaction.inText(text);
         };
         return new NodeLog.Line(line.at(), line.source(), shown);
     }

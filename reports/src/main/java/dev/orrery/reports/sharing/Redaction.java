@@ -9,7 +9,7 @@ import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.scenarios.language.form.Flow;
-import dev.orrery.scenarios.run.NodeLog;
+import dev.orrery.scenarios.run.observe.ProgramOutput;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class Redaction {
     private static final Pattern JSON_STRING = Pattern.compile("(\"(?:[^\"\\\\]++|\\\\.)*+\")(:?)");
 
     /** The start of one of Orrery's sentences, up to the colon, quote or path with which it quotes a program. */
-    private static final Pattern LEAD_IN = Pattern.compile("((prints \")?" + NodeLog.REMARK + ")?[^:\"'/=\\[{]*");
+    private static final Pattern LEAD_IN = Pattern.compile("((prints \")?" + ProgramOutput.REMARK + ")?[^:\"'/=\\[{]*");
 
     private static final Pattern PLAIN_WORDS = Pattern.compile("[A-Z]?[a-z -]+");
     private static final Pattern FREE_TEXT = Pattern.compile(

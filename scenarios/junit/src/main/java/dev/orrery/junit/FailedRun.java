@@ -11,9 +11,10 @@ import dev.orrery.scenarios.folder.TracedRun;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.LogExcerpt;
-import dev.orrery.scenarios.run.NodeOutput;
-import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.NodeOutput;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.shrink.RunSize;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.shrink.Shrinker;
@@ -132,14 +133,14 @@ final class FailedRun {
                     : "";
         }
         if (shrunk == null) {
-            LogExcerpt.of(script.stage().log()).forEach(line -> add("    " + line));
+            LogExcerpt.of(NodeLog.of(script.stage().log())).forEach(line -> add("    " + line));
         }
         files.forEach(this::add);
         if (shrunk != null) {
             files = files(shrunk, base, thread);
             add("  shrunk from " + Counted.of(faults, "random fault") + " to "
                     + shrunk.stage().admitted().size() + note + ":");
-            LogExcerpt.of(shrunk.stage().log()).forEach(line -> add("    " + line));
+            LogExcerpt.of(NodeLog.of(shrunk.stage().log())).forEach(line -> add("    " + line));
             files.forEach(this::add);
         }
     }

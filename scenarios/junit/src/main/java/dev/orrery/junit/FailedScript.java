@@ -3,7 +3,7 @@ package dev.orrery.junit;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.run.NodeLog;
-import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.shrink.DeltaDebugging;
 import dev.orrery.sim.Progress;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ final class FailedScript {
     /** Writes the merged log into a run directory, and returns its file. */
     static Path writeLog(ScriptedTrial trial, Path directory) throws FolderException {
         Path file = directory.resolve(RunFolder.LOG);
-        RunFolder.NewFile.write(file, NodeLog.text(trial.stage().log()));
+        RunFolder.NewFile.write(file, NodeLog.text(NodeLog.of(trial.stage().log())));
         return file;
     }
 }

@@ -1,6 +1,6 @@
 package dev.orrery.junit;
 
-import dev.orrery.scenarios.run.FieldState;
+import dev.orrery.scenarios.run.observe.FieldState;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;

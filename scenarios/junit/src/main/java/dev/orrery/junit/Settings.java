@@ -2,7 +2,7 @@ package dev.orrery.junit;
 
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.run.Breakpoint;
-import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;

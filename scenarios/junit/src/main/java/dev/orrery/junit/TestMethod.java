@@ -1,7 +1,7 @@
 package dev.orrery.junit;
 
-import dev.orrery.scenarios.run.RunOptions;
-import dev.orrery.scenarios.run.Stage;
+import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.scenarios.run.play.Stage;
 import dev.orrery.sim.random.Seed;
 import java.lang.annotation.Annotation;
 import java.lang.invoke.MethodHandle;

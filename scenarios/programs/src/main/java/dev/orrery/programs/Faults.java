@@ -1,6 +1,6 @@
 package dev.orrery.programs;
 
-import dev.orrery.scenarios.run.Stage;
+import dev.orrery.scenarios.run.play.Stage;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.fault.ClockFault;
 import dev.orrery.sim.fault.FaultAction;

@@ -2,7 +2,7 @@ package dev.orrery.programs;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
-import dev.orrery.scenarios.run.NodeLog;
+import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.tcp.Tcp;
 import java.io.IOException;
@@ -95,7 +95,7 @@ public sealed class Node permits PostgresNode {
     /** Returns whether the node has printed a line that contains the string since it last booted. */
     public boolean printed(String text) {
         sim.poll();
-        List<NodeLog.Line> log = sim.stage.log();
+        List<ProgramOutput.Entry> log = sim.stage.log();
         int next = searched.getOrDefault(text, logAtBoot);
         while (next < log.size()
                 && !(isOwn(log.get(next)) && log.get(next).text().contains(text))) {
@@ -113,7 +113,7 @@ public sealed class Node permits PostgresNode {
                 .toList();
     }
 
-    private boolean isOwn(NodeLog.Line line) {
+    private boolean isOwn(ProgramOutput.Entry line) {
         return line.source().equals(name());
     }
 

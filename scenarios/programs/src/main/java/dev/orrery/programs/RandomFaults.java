@@ -2,7 +2,7 @@ package dev.orrery.programs;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
-import dev.orrery.scenarios.run.Stage;
+import dev.orrery.scenarios.run.play.Stage;
 import dev.orrery.sim.fault.DiskFault;
 import dev.orrery.sim.network.LinkCondition;
 import dev.orrery.sim.random.Distribution;

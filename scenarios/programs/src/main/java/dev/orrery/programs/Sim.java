@@ -6,7 +6,7 @@ import dev.orrery.junit.ScriptedTrial;
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.rewrite.ProgramAgent;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.Stage;
+import dev.orrery.scenarios.run.play.Stage;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.fault.DiskFault;
 import dev.orrery.sim.network.LinkCondition;

@@ -7,12 +7,12 @@ import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.NoteCounter;
-import dev.orrery.scenarios.run.RequestMetrics;
-import dev.orrery.scenarios.run.RunMetrics;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.measure.MeasuredRequests;
+import dev.orrery.scenarios.run.measure.MetricValues;
+import dev.orrery.scenarios.run.observe.NoteRecorder;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.Outages;
@@ -64,7 +64,7 @@ public record Sample(
     /** Runs a failure mode; empty if the run was cancelled. */
     static Optional<Sample> run(FailureMode mode, Seed seed, Progress progress) {
         Subject subject = Objects.requireNonNull(mode.subject());
-        NoteCounter notes = new NoteCounter();
+        NoteRecorder notes = new NoteRecorder();
         // A run continues after a violation, so that all runs cover the same time.
         FinishedRun run = Runs.run(
                 subject, seed, RunOptions.LEAN.keepGoing(true).observer(notes).progress(progress));
@@ -72,9 +72,9 @@ public record Sample(
         if (result.outcome().interrupted()) {
             return Optional.empty();
         }
-        RequestMetrics requests = run.requests();
-        RequestMetrics writes = requests.only(request -> !request.name().equals("read"));
-        RunMetrics metrics = run.metrics(notes);
+        MeasuredRequests requests = run.measured().requests();
+        MeasuredRequests writes = requests.only(request -> !request.name().equals("read"));
+        MetricValues metrics = run.measured().metrics(notes);
         double total = run.broken() == null ? value(metrics, Metric.of(MetricKind.UNAVAILABLE)) : Double.NaN;
         double outage = Math.max(total, (double) writes.longestOutage());
         boolean lacksWrites = (run.writesLost().isPresent()
@@ -103,7 +103,7 @@ public record Sample(
         return p99 == null ? Double.NaN : p99.value().doubleValue();
     }
 
-    private static double value(RunMetrics metrics, Metric metric) {
+    private static double value(MetricValues metrics, Metric metric) {
         return metrics.value(metric).map(BigDecimal::doubleValue).orElse(Double.NaN);
     }
 
@@ -112,7 +112,7 @@ public record Sample(
         return violation.startsWith(REPLICAS_DURABLE) || DURABILITY.stream().anyMatch(violation::startsWith);
     }
 
-    private static boolean isUnavailableAt(long time, RequestMetrics all, RequestMetrics writes) {
+    private static boolean isUnavailableAt(long time, MeasuredRequests all, MeasuredRequests writes) {
         return time > 0
                 && Stream.of(all, writes)
                         .flatMap(some -> Outages.between(some.waiting(), 0, time).stream())

@@ -8,7 +8,7 @@ import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.ConsoleWriter;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.LatestRun;
-import dev.orrery.scenarios.run.NodeOutput;
+import dev.orrery.scenarios.run.observe.NodeOutput;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

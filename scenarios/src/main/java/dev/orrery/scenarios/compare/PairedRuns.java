@@ -3,9 +3,9 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.NoteCounter;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.observe.NoteRecorder;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.scenarios.seeds.ParallelRuns;
 import dev.orrery.sim.Progress;
@@ -53,7 +53,7 @@ public final class PairedRuns {
         List<RunFigures> found = new ArrayList<>();
         List<@Nullable RequestLedger> ledgers = new ArrayList<>();
         for (Variant variant : state.variants()) {
-            NoteCounter notes = new NoteCounter();
+            NoteRecorder notes = new NoteRecorder();
             try {
                 // A run continues after a violation, so that its figures cover the same time as those of the others.
                 RunOptions options =
@@ -70,7 +70,7 @@ public final class PairedRuns {
                     return;
                 }
                 found.add(RunFigures.of(run, notes, outcome.amongSeeds()));
-                ledgers.add(run.broken() == null ? run.requests().ledger() : null);
+                ledgers.add(run.broken() == null ? run.measured().requests().ledger() : null);
             } catch (SetupException sameForEverySeed) {
                 throw sameForEverySeed;
             } catch (OutOfMemoryError full) {

@@ -21,8 +21,8 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.NoteCounter;
-import dev.orrery.scenarios.run.RunMetrics;
+import dev.orrery.scenarios.run.measure.MetricValues;
+import dev.orrery.scenarios.run.observe.NoteRecorder;
 import dev.orrery.sim.exhibit.Leadership;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -58,9 +58,9 @@ record RunFigures(
     private static final ComparedMeasure FAILED_RUNS = failure(Kind.FAILED_RUNS, MetricKind.FAILED_RUNS.word());
 
     /** Measures a run, given the counter that observed it. */
-    static RunFigures of(FinishedRun run, NoteCounter notes, Verdict verdict) {
+    static RunFigures of(FinishedRun run, NoteRecorder notes, Verdict verdict) {
         RunResult result = run.result();
-        RunMetrics metrics = run.metrics(notes);
+        MetricValues metrics = run.measured().metrics(notes);
         Map<ComparedMeasure, Measured> values = new TreeMap<>();
         compared(run, metrics, notes)
                 .forEach((metric, kind) -> metrics.measured(metric)
@@ -97,10 +97,11 @@ record RunFigures(
     }
 
     /** Returns each metric of the catalogue that applies to a run, and the details by operation, zone and event. */
-    private static Map<Metric, Kind> compared(FinishedRun run, RunMetrics metrics, NoteCounter notes) {
+    private static Map<Metric, Kind> compared(FinishedRun run, MetricValues metrics, NoteRecorder notes) {
         Map<Metric, Kind> all = new LinkedHashMap<>();
         // The standbys of a leader election are meant to wait, and a job has its own metrics.
-        String main = run.result().lock() != null ? "" : run.requests().mainOperation();
+        String main =
+                run.result().lock() != null ? "" : run.measured().requests().mainOperation();
         for (MetricKind measure : MetricKind.LIMITED) {
             Kind kind =
                     measure.isLatency() && !main.equals(LatencyFigures.ALL) ? Kind.OPERATION_LATENCY : Kind.WHOLE_RUN;
@@ -111,7 +112,7 @@ record RunFigures(
         if (run.result().lock() instanceof Leadership) {
             all.replaceAll((metric, kind) -> metric.measure() == MetricKind.ANSWERED ? Kind.LEADER_REQUESTS : kind);
         }
-        for (String f : run.requests().ledger().timedByName().keySet()) {
+        for (String f : run.measured().requests().ledger().timedByName().keySet()) {
             Metric.usual(MetricKind.PERCENTILE, f, Part.WHOLE)
                     .forEach(metric ->
                             all.putIfAbsent(metric, f.equals(main) ? Kind.WHOLE_RUN : Kind.OPERATION_LATENCY));

@@ -31,13 +31,13 @@ public record SystemResult(
         String system = result.system().name();
         long duration = result.extent().virtualNanos();
         VariantCurves curves = new VariantCurves(0, duration);
-        curves.add(run.requests().ledger());
+        curves.add(run.measured().requests().ledger());
         Line throughput = curves.throughput(system);
         double highest =
                 throughput.points().stream().mapToDouble(Point::y).max().orElse(0);
         return new SystemResult(
                 result,
-                run.requests().longestOutage(),
+                run.measured().requests().longestOutage(),
                 run.messagesAmongServers(),
                 throughput,
                 curves.latency(system),

@@ -2,8 +2,8 @@ package dev.orrery.scenarios.export;
 
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.run.Recording;
-import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.observe.Recording;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.Observer;
 import java.io.IOException;
 import java.io.Writer;

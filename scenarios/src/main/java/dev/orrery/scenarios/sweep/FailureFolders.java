@@ -10,7 +10,7 @@ import dev.orrery.scenarios.folder.TracedRun;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.scenarios.source.ScenarioArgument;

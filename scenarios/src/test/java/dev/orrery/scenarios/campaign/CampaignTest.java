@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.result.Signature;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.Progress;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -3,9 +3,9 @@ package dev.orrery.scenarios.nodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.exhibit.LoadBalance;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.SeedSpread.Sample;
 import dev.orrery.sim.random.Seed;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;

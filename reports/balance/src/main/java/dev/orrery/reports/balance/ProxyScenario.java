@@ -14,9 +14,9 @@ import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.queueing.Workers;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.LatencyDistribution;
@@ -179,14 +179,14 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
     }
 
     private Run measure(List<String> set, FinishedRun run, List<Machine> pool, int dead) {
-        RequestCounts counts = run.requests().ledger().counts();
+        RequestCounts counts = run.measured().requests().ledger().counts();
         if (counts.decided() != arrivals.size()) {
             throw new IllegalStateException(
                     "the simulation ended after " + counts.decided() + " of " + arrivals.size() + " requests",
                     run.broken());
         }
         LatencyDistribution latency =
-                LatencyDistribution.of(run.requests().ledger().timed());
+                LatencyDistribution.of(run.measured().requests().ledger().timed());
         long from = dead < 0 ? 0 : failureTime();
         List<Member> used = new ArrayList<>();
         Map<String, Long> responses = new LinkedHashMap<>();

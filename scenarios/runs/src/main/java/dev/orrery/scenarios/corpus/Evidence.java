@@ -5,7 +5,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RequestMetrics;
+import dev.orrery.scenarios.run.measure.MeasuredRequests;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.system.LockStep;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ enum Evidence {
             // A threshold itself says which outages are acceptable.
             return PASSED;
         }
-        return !isExercised(result, check) ? UNTESTED : isStalled(run.requests()) ? STALLED : PASSED;
+        return !isExercised(result, check) ? UNTESTED : isStalled(run.measured().requests()) ? STALLED : PASSED;
     }
 
     private static boolean isExercised(RunResult result, String check) {
@@ -56,7 +56,7 @@ enum Evidence {
                 || result.checks().stream().anyMatch(each -> each.name().equals(check) && each.isPassed());
     }
 
-    private static boolean isStalled(RequestMetrics requests) {
+    private static boolean isStalled(MeasuredRequests requests) {
         Map<String, List<Request>> sinceLastSuccess = new TreeMap<>();
         for (Request request : requests.waiting()) {
             if (request.succeeded()) {

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.coverage;
 
-import dev.orrery.scenarios.run.Project;
+import dev.orrery.scenarios.run.observe.Project;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.SelfDescribingMessage;
 import java.util.ArrayDeque;

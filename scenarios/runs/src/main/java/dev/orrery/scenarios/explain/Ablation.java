@@ -2,7 +2,7 @@ package dev.orrery.scenarios.explain;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.run.RunOptions;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.network.Delivery;

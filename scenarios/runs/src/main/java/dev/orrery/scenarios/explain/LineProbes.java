@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.explain;
 
-import dev.orrery.scenarios.run.Project;
+import dev.orrery.scenarios.run.observe.Project;
 import dev.orrery.sim.Observer;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,8 +7,8 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunDetails;
 import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.NoteCounter;
-import dev.orrery.scenarios.run.RunMetrics;
+import dev.orrery.scenarios.run.measure.MetricValues;
+import dev.orrery.scenarios.run.observe.NoteRecorder;
 import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.LatencyDistribution;
@@ -29,8 +29,10 @@ final class ThresholdEvidence {
     /** Returns the waits that explain a missed threshold, in the zone and the period that it covers. */
     static SlowOperations of(Threshold threshold, FinishedRun run, @Nullable Ablation ablation) {
         Threshold.Part part = threshold.part();
-        RequestLedger ledger =
-                run.metrics(new NoteCounter()).requests(Metric.of(threshold)).ledger();
+        RequestLedger ledger = run.measured()
+                .metrics(new NoteRecorder())
+                .requests(Metric.of(threshold))
+                .ledger();
         List<Request> requests = worst(threshold, ledger, run, ablation);
         List<Outage> outages = part.zone().isEmpty()
                 ? run.result().outages()
@@ -98,7 +100,7 @@ final class ThresholdEvidence {
         // The requests above a percentile can have another cause.
         long slowest = threshold.kind() == MetricKind.PERCENTILE
                 ? threshold
-                        .statistic(LatencyDistribution.of(RunMetrics.timed(ledger, threshold.f())))
+                        .statistic(LatencyDistribution.of(MetricValues.timed(ledger, threshold.f())))
                         .orElseThrow()
                         .longValue()
                 : Long.MAX_VALUE;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.folder;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.run.Project;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.Project;
 import dev.orrery.sim.check.Check;
 import java.io.File;
 import java.io.IOException;

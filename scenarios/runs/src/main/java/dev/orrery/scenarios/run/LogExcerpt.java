@@ -4,6 +4,7 @@ import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.NodeLog.Line;
+import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +38,12 @@ public final class LogExcerpt {
         int ending = Math.max(0, log.size() - MAX_LAST_LINES);
         List<Line> earlier = landmarks(log.subList(0, ending));
         if (earlier.size() > MAX_EARLIER_LINES) {
-            earlier.removeIf(
-                    line -> line.source().equals(NodeLog.FAULT) && line.text().matches("f\\d+ \\S+ ends"));
+            earlier.removeIf(line ->
+                    line.source().equals(ProgramOutput.FAULT) && line.text().matches("f\\d+ \\S+ ends"));
         }
         if (earlier.size() > MAX_EARLIER_LINES) {
             earlier.removeIf(line ->
-                    !line.source().equals(NodeLog.FAULT) && !line.source().equals(NodeLog.ORRERY));
+                    !line.source().equals(ProgramOutput.FAULT) && !line.source().equals(ProgramOutput.ORRERY));
         }
         earlier.subList(0, Math.max(0, earlier.size() - MAX_EARLIER_LINES)).clear();
         int width = NodeLog.width(log);
@@ -63,7 +64,7 @@ public final class LogExcerpt {
         return log.subList(
                 0,
                 IntStream.rangeClosed(1, log.size())
-                        .filter(end -> log.get(end - 1).source().equals(NodeLog.FAILED))
+                        .filter(end -> log.get(end - 1).source().equals(ProgramOutput.FAILED))
                         .max()
                         .orElse(log.size()));
     }
@@ -75,12 +76,12 @@ public final class LogExcerpt {
         int reactions = MAX_REACTIONS;
         for (Line line : log) {
             boolean isNew = kinds.add(NUMBER.matcher(line.text()).replaceAll(""));
-            if (line.source().equals(NodeLog.FAULT)) {
+            if (line.source().equals(ProgramOutput.FAULT)) {
                 // A fault's end belongs to a reaction that has just started.
                 reactions = reactions < MAX_REACTIONS ? reactions : 0;
                 landmarks.add(line);
-            } else if (line.source().equals(NodeLog.ORRERY)
-                    || (isNew && line.text().startsWith(NodeLog.REMARK))) {
+            } else if (line.source().equals(ProgramOutput.ORRERY)
+                    || (isNew && line.text().startsWith(ProgramOutput.REMARK))) {
                 landmarks.add(line);
             } else if (reactions < MAX_REACTIONS && (isNew || reactions > 0)) {
                 reactions++;

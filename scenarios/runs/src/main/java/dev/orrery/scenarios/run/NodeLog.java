@@ -4,13 +4,10 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.sim.Observer;
+import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.ControlCharacters;
-import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.node.PrintedLine;
 import dev.orrery.sim.node.ProcessExit;
-import dev.orrery.sim.service.ServiceHost;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,26 +18,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
-/** The merged log of what the nodes of a run print. */
+/** The log of a finished run, which merges the {@link ProgramOutput} with the faults and the failures. */
 @API(status = INTERNAL)
-public final class NodeLog implements Observer {
-    /** The source of the lines about faults. */
-    public static final String FAULT = "fault";
-
-    /** The source of the lines about the phases of a run. */
-    public static final String ORRERY = "orrery";
-
-    /** The source of the lines with a failure. */
-    public static final String FAILED = "FAILED";
-
-    /** The start of what Orrery adds to a program's output. */
-    public static final String REMARK = "orrery: ";
-
-    /** The time before an exit in which a program's output may give the reason. */
-    private static final long LAST_WORDS_NANOS = 1_000_000_000;
-
-    private static final int MAX_REFUSALS = 3;
-
+public final class NodeLog {
     private static final Pattern WRITTEN = Pattern.compile(" *(\\d{1,9})\\.(\\d{3})s (\\S+)(.*)");
 
     /**
@@ -63,57 +43,29 @@ public final class NodeLog implements Observer {
         }
     }
 
-    final List<Line> lines = new ArrayList<>();
-    private final List<Line> downs = new ArrayList<>();
+    private NodeLog() {}
 
-    @Override
-    public void down(NodeId node, long at) {
-        downs.add(new Line(at, FAULT, node + " is down"));
-    }
-
-    @Override
-    public void note(NodeId node, String event, String field, long value, long at) {
-        if (PrintedLine.matches(event)) {
-            lines.add(new Line(at, node.name(), PrintedLine.text(event)));
-        }
-    }
-
-    /** Returns the end of a message about an exit, with the reason that the program printed shortly before. */
-    String lastWords(ProcessExit exit) {
-        return FailureLine.suffix(lines.stream()
-                .filter(line -> line.source().equals(exit.node().name())
-                        && line.at() <= exit.at()
-                        && line.at() > exit.at() - LAST_WORDS_NANOS)
-                .map(Line::text)
-                .filter(text -> !text.startsWith(REMARK) || text.startsWith(ServiceHost.FAILED_COMMAND))
-                .toList());
-    }
-
-    /** Returns further lines for a message, with the last calls of a node that failed because they are not simulated. */
-    String refusedCalls(NodeId node) {
-        List<String> refusals = lines.stream()
-                .filter(line -> line.source().equals(node.name()))
-                .map(Line::text)
-                .filter(text -> text.startsWith(REMARK) && text.endsWith(ServiceHost.REFUSED_CALL))
-                .map(text -> "\n" + text.substring(REMARK.length()))
-                .distinct()
+    /** Returns recorded lines as lines of a log. */
+    public static List<Line> of(List<ProgramOutput.Entry> recorded) {
+        return recorded.stream()
+                .map(entry -> new Line(entry.at(), entry.source(), entry.text()))
                 .toList();
-        return String.join("", refusals.subList(Math.max(0, refusals.size() - MAX_REFUSALS), refusals.size()));
     }
 
     /** Returns the programs' output merged with the faults and the failures of a run that has ended. */
-    List<Line> merged(List<ExecutedFault> faults, List<ProcessExit> exits, RunResult result) {
+    static List<Line> merged(
+            ProgramOutput output, List<ExecutedFault> faults, List<ProcessExit> exits, RunResult result) {
         List<Line> all = new ArrayList<>();
         for (ExecutedFault fault : faults) {
             String name = fault.id() + " " + fault.planned().fault().kind();
-            all.add(new Line(fault.at(), FAULT, name + ": " + fault.what()));
+            all.add(new Line(fault.at(), ProgramOutput.FAULT, name + ": " + fault.what()));
             if (fault.until() > fault.at()) {
-                all.add(new Line(fault.until(), FAULT, name + " ends"));
+                all.add(new Line(fault.until(), ProgramOutput.FAULT, name + " ends"));
             }
         }
-        all.addAll(lines);
+        all.addAll(of(output.lines()));
         // A kill at a crash point takes effect some time after its fault starts.
-        downs.stream()
+        of(output.downs()).stream()
                 .filter(down -> faults.stream().noneMatch(fault -> fault.at() == down.at())
                         && exits.stream().noneMatch(exit -> exit.at() == down.at()))
                 .forEach(all::add);
@@ -121,7 +73,7 @@ public final class NodeLog implements Observer {
                 .filter(check -> check.verdict() == Verdict.FAIL)
                 .forEach(check -> all.add(new Line(
                         Objects.requireNonNullElse(check.at(), result.extent().virtualNanos()),
-                        FAILED,
+                        ProgramOutput.FAILED,
                         check.brief())));
         all.sort(Comparator.comparingLong(Line::at));
         return all;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.shrink;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.run.Deadlines;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.play.Deadlines;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.workload.OperationId;
 import dev.orrery.sim.workload.PlannedOperation;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package dev.orrery.scenarios.library;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.random.Seed;
 import java.util.Objects;

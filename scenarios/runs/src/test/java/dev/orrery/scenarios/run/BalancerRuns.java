@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.LatencyDistribution;

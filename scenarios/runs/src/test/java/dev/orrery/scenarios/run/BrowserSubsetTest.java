@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,8 +24,14 @@ class BrowserSubsetTest {
                 loader.loadClass(OrdinaryRun.class.getName()).getConstructor().newInstance();
 
         assertEquals("pass", run.get());
-        loader.names.retainAll(
-                List.of("WorkloadRun", "ServiceRun", "ServiceVerdicts", "ProgramFailures", "ControlRun", "CrashRule"));
+        loader.names.retainAll(List.of(
+                "WorkloadRun",
+                "ServiceRun",
+                "ServiceVerdicts",
+                "ServiceWarnings",
+                "ProgramFailures",
+                "ControlRun",
+                "CrashRule"));
         assertEquals(List.of("WorkloadRun"), loader.names);
     }
 
@@ -43,7 +50,7 @@ class BrowserSubsetTest {
         }
     }
 
-    /** A loader that defines this package's classes again, and records their names. */
+    /** A loader that defines the classes of this package and its stages again, and records their simple names. */
     private static final class RecordingLoader extends ClassLoader {
         final List<String> names = new ArrayList<>();
 
@@ -56,7 +63,7 @@ class BrowserSubsetTest {
             if (!name.startsWith(PACKAGE)) {
                 return super.loadClass(name, resolve);
             }
-            names.add(name.substring(PACKAGE.length()));
+            names.add(name.substring(name.lastIndexOf('.') + 1));
             try (InputStream in = Objects.requireNonNull(getResourceAsStream(name.replace('.', '/') + ".class"))) {
                 byte[] code = in.readAllBytes();
                 return defineClass(name, code, 0, code.length);

@@ -10,6 +10,7 @@ import dev.orrery.scenarios.result.CapacityFigures.HotKey;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.random.Seed;
 import java.util.List;

@@ -14,6 +14,7 @@ import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.Objects;

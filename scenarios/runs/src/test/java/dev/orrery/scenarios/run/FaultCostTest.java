@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.Arrays;

@@ -16,6 +16,7 @@ import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.file.EdnWriter;
 import dev.orrery.sim.random.Seed;

@@ -8,6 +8,7 @@ import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.util.List;

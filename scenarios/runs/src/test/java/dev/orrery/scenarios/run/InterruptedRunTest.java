@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.brittle.Brittle;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import org.junit.jupiter.api.Test;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.KeyEffects;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SetupException;

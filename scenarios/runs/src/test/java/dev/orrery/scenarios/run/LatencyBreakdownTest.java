@@ -20,6 +20,7 @@ import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.util.List;

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import dev.orrery.scenarios.NodeRemoval;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.random.Seed;
 import java.util.List;

@@ -15,6 +15,8 @@ import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneFigures;
+import dev.orrery.scenarios.run.observe.Recording;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckResult;

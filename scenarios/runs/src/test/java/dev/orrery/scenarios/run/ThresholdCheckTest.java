@@ -7,7 +7,8 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.sim.node.NodeId;
+import dev.orrery.scenarios.run.measure.MetricValues;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
@@ -147,18 +148,6 @@ final class ThresholdCheckTest {
     }
 
     @Test
-    void thirdLeaderDoesNotRestartTheOverlap() {
-        RoleOverlap overlap = RoleOverlap.ofLeaders();
-        for (int i = 0; i < 3; i++) {
-            overlap.role(new NodeId(i, "n" + (i + 1)), "leader", i * 10L);
-        }
-        overlap.down(new NodeId(0, "n1"), 30);
-        overlap.role(new NodeId(1, "n2"), "follower", 45);
-        overlap.role(new NodeId(1, "n2"), "leader", 90);
-        assertEquals(35, overlap.longest(0, 100));
-    }
-
-    @Test
     void holderThatDoesNotLookAtItsLeaseIsMeasured() {
         String paused = """
                 name: paused
@@ -233,6 +222,6 @@ final class ThresholdCheckTest {
     void operationNamedAllHasItsOwnLatency() {
         Request all = new Request(0, "c1", "all", null, 0, 0, 9, 99, 0, Request.Outcome.OK, 1);
         Request get = new Request(1, "c2", "get", null, 0, 0, 1, 99, 0, Request.Outcome.OK, 1);
-        assertEquals(List.of(all), RunMetrics.timed(RequestLedger.of(List.of(all, get), 10), "all"));
+        assertEquals(List.of(all), MetricValues.timed(RequestLedger.of(List.of(all, get), 10), "all"));
     }
 }

@@ -8,6 +8,7 @@ import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.random.Seed;
 import java.util.List;

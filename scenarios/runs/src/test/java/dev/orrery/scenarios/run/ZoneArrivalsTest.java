@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.random.Seed;
 import java.util.List;

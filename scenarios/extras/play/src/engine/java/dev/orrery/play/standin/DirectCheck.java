@@ -6,7 +6,7 @@ import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.history.History;
 
-/** Stands for {@code dev.orrery.scenarios.run.CancellableCheck}, which starts a thread. */
+/** Stands for {@code dev.orrery.scenarios.run.judge.CancellableCheck}, which starts a thread. */
 public final class DirectCheck {
     private DirectCheck() {}
 

@@ -4,9 +4,9 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RunOptions;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.LatencyDistribution;
@@ -115,7 +115,7 @@ record LoadTest(Scenario scenario, Seed seed, long limit, int clients, long warm
                         new Load.Stage(IDLE, lastAnswers)),
                 clients(rate),
                 end + lastAnswers);
-        RequestLedger ledger = run.requests().ledger().between(warmUp, end);
+        RequestLedger ledger = run.measured().requests().ledger().between(warmUp, end);
         // A request without success misses every limit.
         LatencyDistribution latencies = LatencyDistribution.of(ledger.due().stream()
                 .map(request ->

@@ -1,0 +1,75 @@
+package dev.orrery.scenarios.run.advise;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.run.measure.FaultReport;
+import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.fault.IneffectiveFault;
+import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.Timing;
+import dev.orrery.sim.network.Delivery;
+import dev.orrery.sim.time.Durations;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The warnings about planned faults that a run did not test. */
+final class FaultWarnings {
+    private FaultWarnings() {}
+
+    /** Returns the faults and named messages of a scenario that never occurred or had no effect. A run is complete if all faults had their time. */
+    static List<FaultWarning> of(RunSetup setup, boolean isComplete) {
+        Scenario scenario = setup.scenario();
+        FaultInjector faults = setup.faults();
+        Simulation simulation = setup.simulation();
+        List<FaultWarning> warnings = new ArrayList<>();
+        for (IneffectiveFault fault : faults.ineffective(isComplete)) {
+            warnings.add(new FaultWarning(
+                    "faults." + fault.index(), describe(fault.planned()), fault.fired(), fault.reason()));
+        }
+        if (isComplete && scenario.faults().nemesis() != null) {
+            idleNemesis(faults).ifPresent(warnings::add);
+        }
+        List<Delivery> unsent = isComplete ? simulation.unsentDeliveries() : List.of();
+        if (!unsent.isEmpty()) {
+            List<String> kinds = FaultReport.messageKinds(simulation);
+            List<Delivery> all = scenario.network().deliveries();
+            // The unsent deliveries have the order of the scenario.
+            for (int i = 0, next = 0; i < all.size() && next < unsent.size(); i++) {
+                if (all.get(i).equals(unsent.get(next))) {
+                    warnings.add(new FaultWarning(
+                            "network.deliveries." + i,
+                            "delivery",
+                            false,
+                            FaultReport.neverSent(unsent.get(next++), kinds)));
+                }
+            }
+        }
+        return warnings;
+    }
+
+    /** Returns a warning if no random fault had an effect. */
+    private static Optional<FaultWarning> idleNemesis(FaultInjector faults) {
+        List<ExecutedFault> random = faults.random();
+        Map<String, String> reasons = faults.withoutEffect();
+        if (!random.stream().allMatch(fault -> reasons.containsKey(fault.id()))) {
+            return Optional.empty();
+        }
+        String reason = random.isEmpty()
+                ? "none was due and possible in this time; raise 'duration' or 'nemesis.intensity'"
+                : "for example, " + reasons.get(random.get(0).id());
+        return Optional.of(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", !random.isEmpty(), reason));
+    }
+
+    private static String describe(PlannedFault planned) {
+        String kind = planned.fault().kind();
+        if (planned.timing() instanceof Timing.At at) {
+            return kind + " at " + Durations.format(at.time());
+        }
+        return planned.timing() instanceof Timing.Every every ? kind + " every " + every.period() : kind;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.orrery.scenarios.run.advise;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceCluster;
+import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.run.judge.ServiceVerdicts;
+import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.scenarios.run.play.ServiceCourse;
+import dev.orrery.scenarios.run.play.TestHistory;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The advice for a run with services. */
+final class ServiceWarnings {
+    private ServiceWarnings() {}
+
+    /** Returns warnings if the test missed most or all of the faults. Computing takes no virtual time, so this happens easily. */
+    static List<FaultWarning> of(ServiceCourse run, RunSetup setup) {
+        Scenario scenario = setup.scenario();
+        ServiceVerdicts verdicts = new ServiceVerdicts(run, setup);
+        String untested = run.isComplete() ? verdicts.passedTest().notExercised() : null;
+        List<FaultWarning> warnings =
+                FaultWarnings.of(setup, !setup.faults().core().isEmpty());
+        if (untested != null) {
+            warnings.removeIf(general -> general.key().equals(FaultWarning.NO_FAULT));
+            warnings.add(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", true, untested));
+        }
+        boolean missesFaults = scenario.faults().nemesis() != null
+                || setup.faults().executed().stream().anyMatch(fault -> fault.at() >= run.ranUntil());
+        if (run.isComplete() && verdicts.endedEarly() && missesFaults) {
+            warnings.add(new FaultWarning(FaultWarning.SHORT_TEST, "the test", true, verdicts.earlyEnd()));
+        }
+        ServiceSystem.of(scenario).orElseThrow().services().values().stream()
+                .flatMap(service -> service.roles().entrySet().stream())
+                .distinct()
+                .filter(role -> run.isComplete() && !run.takenRoles().contains(role.getKey()))
+                .forEach(role -> warnings.add(FaultWarning.ofSetting(
+                        "roles." + role.getKey(),
+                        "no node became " + role.getKey() + " by printing any of " + role.getValue()
+                                + ": compare 'roles' with nodes.log")));
+        TestHistory recorded = run.history();
+        if (recorded != null && recorded.problem() == null && !recorded.isPlaced()) {
+            warnings.add(FaultWarning.ofSetting(
+                    "test.history", "latencies and the impact of faults are unknown: " + TestHistory.RECORD_TIMES));
+        }
+        return warnings;
+    }
+
+    /** Returns the advice about paths, or null. It depends on the machine, so it must not be a warning, which a replay compares. */
+    static @Nullable String unseenPaths(ServiceCourse run, RunSetup setup, boolean failsWithoutFaults) {
+        ServiceCourse.Failure failure = run.failure();
+        String paths = failure != null && (run.readyAt() < 0 || failsWithoutFaults)
+                ? ((ServiceCluster) setup.cluster())
+                        .boot(failure.node())
+                        .unseenPaths()
+                        .get()
+                : "";
+        return paths.isEmpty()
+                ? null
+                : "the program looked for paths that it sees only if you add them to 'mount': " + paths;
+    }
+}

@@ -1,0 +1,83 @@
+package dev.orrery.scenarios.run.judge;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.language.ReleaseDefaults;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.random.Seed;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The same scenario and seed without faults, which shows whether the failure of a program needs them.
+ *
+ * @param isDifferent whether the run had any fault, so that its control run is another run
+ */
+record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun) {
+    /** The start of the message about a failure that needs no fault. */
+    static final String WITHOUT_FAULTS = "even without faults, ";
+
+    /** Shrinking and explaining vary only the faults, so they ask for the same control run many times. */
+    private static volatile @Nullable Known latest;
+
+    private record Known(Scenario scenario, List<CheckVerdict> checks, List<ProcessExit> exits) {}
+
+    ControlRun(RunSetup setup, Rerun rerun) {
+        this(setup.scenario(), setup.seed(), !setup.faults().executed().isEmpty(), rerun);
+    }
+
+    /** Returns the control run's first failed check, or else its first inconclusive check; empty if it passes. */
+    Optional<CheckVerdict> objection() {
+        List<CheckVerdict> checks = run().checks();
+        return Stream.of(Verdict.FAIL, Verdict.INCONCLUSIVE)
+                .flatMap(verdict -> checks.stream().filter(check -> check.verdict() == verdict))
+                .findFirst();
+    }
+
+    /** Returns the control run's verdict on a check. */
+    Verdict verdictOn(String name) {
+        return run().checks().stream()
+                .filter(check -> check.name().equals(name))
+                .map(CheckVerdict::verdict)
+                .findFirst()
+                .orElse(Verdict.INCONCLUSIVE);
+    }
+
+    /** Returns that check only if it says that the programs do not work. */
+    Optional<CheckVerdict> programFailure() {
+        return objection().filter(check -> check.name().equals(StandingCheck.PROGRAMS_RUN.text()));
+    }
+
+    /** Returns how often the same node exits with the same status in the control run, from a time in nanoseconds on. */
+    long exitsLike(ProcessExit exit, long from) {
+        return run().exits().stream()
+                .filter(other ->
+                        other.at() >= from && other.node().equals(exit.node()) && other.status() == exit.status())
+                .count();
+    }
+
+    // An equal system that was read again may have other mounted files.
+    @SuppressWarnings("ReferenceEquality")
+    private Known run() {
+        Scenario control =
+                scenario.withFaults(FaultPlan.NONE).withName("control").withSeed(seed);
+        Known known = latest;
+        if (known != null
+                && known.scenario().system() == control.system()
+                && known.scenario().equals(control)) {
+            return known;
+        }
+        Rerun.Result run = rerun.run(control, ReleaseDefaults.CURRENT, Long.MAX_VALUE);
+        known = new Known(control, run.result().checks(), run.exits());
+        if (!run.result().outcome().interrupted()) {
+            latest = known;
+        }
+        return known;
+    }
+}

@@ -1,0 +1,16 @@
+package dev.orrery.scenarios.run.judge;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.ReleaseDefaults;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.sim.node.ProcessExit;
+import java.util.List;
+
+/** A second run with the same seed, for a verdict or a warning that needs one. It is cancelled with the first run. */
+public interface Rerun {
+    /** What the second run found. */
+    record Result(RunResult result, List<ProcessExit> exits) {}
+
+    /** Runs a changed scenario without a report, and interrupts it after a number of events. */
+    Result run(Scenario changed, ReleaseDefaults defaults, long maxEvents);
+}

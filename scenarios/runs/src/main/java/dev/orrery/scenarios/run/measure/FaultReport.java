@@ -1,0 +1,92 @@
+package dev.orrery.scenarios.run.measure;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.Suggestion;
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.ExecutedPlan;
+import dev.orrery.scenarios.result.ExecutedPlan.Step;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.sim.MessageTraffic;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.Fault;
+import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.fault.Links.Direction;
+import dev.orrery.sim.fault.NetworkFault.Partition;
+import dev.orrery.sim.fault.Timing;
+import dev.orrery.sim.network.Delivery;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.Seed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Describes the faults that were executed in a run. */
+public final class FaultReport {
+    private static final String SUFFIX = "-plan";
+
+    private FaultReport() {}
+
+    /** Returns the executed faults, and the planned faults and named messages that did not occur. */
+    static ExecutedPlan of(FaultInjector faults, Simulation simulation) {
+        List<Step> steps = faults.executed().stream().map(FaultReport::step).toList();
+        List<String> never = new ArrayList<>(faults.neverFired());
+        List<String> kinds = messageKinds(simulation);
+        simulation.unsentDeliveries().forEach(unsent -> never.add(neverSent(unsent, kinds)));
+        Map<String, String> reasons = faults.withoutEffect();
+        List<FaultWarning> idle = new ArrayList<>();
+        for (Step step : steps) {
+            String reason = reasons.get(step.id());
+            if (reason != null) {
+                idle.add(new FaultWarning(step.id(), step.kind(), true, reason));
+            }
+        }
+        return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack(), idle);
+    }
+
+    /** Returns the types of the messages that were sent. */
+    public static List<String> messageKinds(Simulation simulation) {
+        return simulation.traffic().stream().map(MessageTraffic::kind).toList();
+    }
+
+    /** Describes a message that the scenario names but no node sent, given the types that were sent. */
+    public static String neverSent(Delivery unsent, List<String> kinds) {
+        String meant = kinds.contains(unsent.kind())
+                ? ""
+                : Suggestion.nearest(unsent.kind(), kinds)
+                        .map(kind -> ", did you mean " + kind + "?")
+                        .orElse("");
+        return "no message " + unsent.name() + " was sent" + meant;
+    }
+
+    private static Step step(ExecutedFault fault) {
+        return new Step(
+                fault.id(),
+                fault.at(),
+                fault.until() == ExecutedFault.NEVER ? null : fault.until(),
+                fault.planned().fault().kind(),
+                fault.nodes().stream().map(NodeId::name).toList(),
+                direction(fault.planned().fault()),
+                fault.what());
+    }
+
+    private static @Nullable String direction(Fault fault) {
+        return fault instanceof Partition partition && partition.direction() != Direction.BOTH
+                ? partition.direction().name().toLowerCase(Locale.ROOT)
+                : null;
+    }
+
+    /** Returns the scenario with the executed faults in place of the planned ones, and with the seed of the run. */
+    public static Scenario executed(Scenario scenario, Seed seed, FaultPlan plan) {
+        // A repeated fault can fire at the last instant, but a written fault must start before the end.
+        boolean endsWithFault =
+                plan.faults().stream().anyMatch(fault -> fault.timing().equals(new Timing.At(scenario.duration())));
+        return scenario.withName(scenario.name() + SUFFIX)
+                .withSeed(seed)
+                .withFaults(plan)
+                .withDuration(scenario.duration() + (endsWithFault ? 1 : 0));
+    }
+}

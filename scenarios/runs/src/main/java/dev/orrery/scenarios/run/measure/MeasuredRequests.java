@@ -1,0 +1,373 @@
+package dev.orrery.scenarios.run.measure;
+
+import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.scenarios.run.play.RunKind;
+import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.sim.collection.Bisection;
+import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.exhibit.Leadership;
+import dev.orrery.sim.exhibit.LockUsage;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.LinkFault;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.HistoryRequests;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.network.LinkCondition;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.LockStep;
+import java.math.BigDecimal;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The metrics of a run's requests, or of some of them. */
+public class MeasuredRequests {
+
+    private static final long SECOND = 1_000_000_000;
+
+    private final RequestLedger ledger;
+    private final History history;
+    private final WaitingRequests waiting;
+
+    /** The leader election or the scheduled job that the clients run, if any. */
+    private final @Nullable LockUsage electionOrJob;
+
+    /** The metrics of all zones, if these are only one zone's. */
+    private @Nullable MeasuredRequests allZones;
+
+    // Thresholds and the impact table share these values.
+    private @Nullable List<Request> waitingRequests;
+    private @Nullable List<Outages.Outage> gaps;
+    private @Nullable NavigableSet<Long> failureTimes;
+    private long unusualWait;
+
+    MeasuredRequests(
+            RequestLedger ledger, History history, WaitingRequests waiting, @Nullable LockUsage electionOrJob) {
+        this.ledger = ledger;
+        this.history = history;
+        this.waiting = waiting;
+        this.electionOrJob = electionOrJob;
+    }
+
+    /** Creates the metrics of the same requests. */
+    protected MeasuredRequests(MeasuredRequests other) {
+        this(other.ledger, other.history, other.waiting, other.electionOrJob);
+    }
+
+    /** Returns the requests and the measured period. */
+    public RequestLedger ledger() {
+        return ledger;
+    }
+
+    MeasuredRequests with(RequestLedger other) {
+        return new MeasuredRequests(other, history, waiting, electionOrJob);
+    }
+
+    /** Returns the metrics of another period, in virtual nanoseconds. */
+    public MeasuredRequests between(long from, long until) {
+        return from == ledger.from() && until == ledger.until() ? this : with(ledger.between(from, until));
+    }
+
+    /** Returns the metrics of the matching requests. */
+    public MeasuredRequests only(Predicate<Request> condition) {
+        return with(ledger.only(condition));
+    }
+
+    /** Returns the metrics of the clients in a zone, or of all clients if the zone is empty. */
+    public MeasuredRequests inZone(String zone) {
+        if (zone.isEmpty()) {
+            return this;
+        }
+        MeasuredRequests part = only(request -> zone.equals(history.zoneOf(request.client())));
+        part.allZones = this;
+        return part;
+    }
+
+    /** A scheduled job has missed periods instead of outages, because no client requests the lock between periods. */
+    private boolean isScheduled() {
+        return electionOrJob instanceof JobRuns;
+    }
+
+    /** Returns the successful operations. This omits the skips of a job, which succeed only as requests. */
+    RequestLedger successful() {
+        return ledger.only(
+                request -> request.succeeded() && history.get(request.index()).outcome() == Operation.Outcome.OK);
+    }
+
+    /** Returns the requests from which outages are computed. */
+    public List<Request> waiting() {
+        if (waitingRequests == null) {
+            waitingRequests = isScheduled() ? List.of() : waiting.of(ledger);
+        }
+        return waitingRequests;
+    }
+
+    /** Returns what an operation does with a lock; null if it does nothing with a lock. */
+    public @Nullable LockStep lockStep(String f) {
+        return waiting.lockStep(f);
+    }
+
+    /** Returns the operation whose latency clients care about: the acquisition of a lock, or else {@value LatencyFigures#ALL}. */
+    public String mainOperation() {
+        return ledger.all().stream()
+                .min(Comparator.comparingLong(Request::dueAt))
+                .map(Request::name)
+                .filter(name -> lockStep(name) != null)
+                .orElse(LatencyFigures.ALL);
+    }
+
+    /** Returns the faults that had an effect. */
+    public List<ExecutedFault> faults() {
+        return waiting.faults;
+    }
+
+    private List<Outages.Outage> gaps() {
+        if (gaps == null) {
+            gaps = Outages.between(waiting(), ledger.from(), ledger.until());
+            addFailingWork(gaps);
+        }
+        return gaps;
+    }
+
+    /** A lock is also unavailable while its holders' work fails, although they acquire it. That joins the gaps between these acquisitions. */
+    private void addFailingWork(List<Outages.Outage> all) {
+        List<Request> work = waiting().stream()
+                .filter(request -> request.workNanos() > 0 && lockStep(request.name()) != LockStep.ACQUIRE)
+                .toList();
+        TreeSet<Long> failures = work.stream()
+                .filter(Request::missed)
+                .map(Request::endedAt)
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (Outages.Outage gap : Outages.between(work, ledger.from(), ledger.until())) {
+            if (failures.subSet(gap.from(), false, gap.to(), true).isEmpty()) {
+                continue;
+            }
+            List<Outages.Outage> parts = all.subList(
+                    Bisection.first(all.size(), index -> all.get(index).to() > gap.from()),
+                    Bisection.first(all.size(), index -> all.get(index).from() >= gap.to()));
+            if (!parts.isEmpty() && gap.length() > Outages.longest(parts) + Outages.MIN_NANOS) {
+                Outages.Outage joined = new Outages.Outage(
+                        Math.min(gap.from(), parts.get(0).from()),
+                        Math.max(gap.to(), parts.get(parts.size() - 1).to()),
+                        gap.answered());
+                parts.clear();
+                parts.add(joined);
+            }
+        }
+    }
+
+    /** Returns the outages that users notice: those that are unusually long or last a second. A startup must last a second. */
+    public List<Outages.Outage> noticeableOutages() {
+        return (allZones != null && waiting.isLock ? withoutContention(allZones) : gaps().stream())
+                .filter(gap -> gap.length() >= SECOND
+                        || (isUnusuallyLong(gap.length())
+                                && !isSlowness(gap)
+                                && (ledger.from() > 0 || !gap.equals(gaps().get(0)))))
+                .toList();
+    }
+
+    /**
+     * Omits the gaps in which a zone only waited for a lock that other zones held: the waits of standbys, and the gaps without a failure
+     * that are not clearly longer than usual. The median covers runs that are never without a fault.
+     */
+    private Stream<Outages.Outage> withoutContention(MeasuredRequests all) {
+        if (electionOrJob instanceof Leadership) {
+            return Stream.empty();
+        }
+        NavigableSet<Long> failures = failureTimes(waiting.withoutLostRaces(waiting()));
+        Predicate<Outages.Outage> hasFailure =
+                gap -> !failures.subSet(gap.from(), false, gap.to(), true).isEmpty();
+        List<Request> granted = all.ledger
+                .only(request -> request.succeeded() && lockStep(request.name()) == LockStep.ACQUIRE)
+                .all();
+        long usual = Math.max(
+                granted.isEmpty() ? 0 : LatencyDistribution.of(granted).quantile(0.5),
+                Outages.longest(gaps().stream()
+                        .filter(gap -> faultsAround(gap).findAny().isEmpty() && !hasFailure.test(gap))
+                        .toList()));
+        return gaps().stream().filter(hasFailure.or(gap -> gap.length() >= clearlyLonger(usual)));
+    }
+
+    /** Returns the faults during a gap and just before it. */
+    private Stream<ExecutedFault> faultsAround(Outages.Outage gap) {
+        return faults().stream().filter(fault -> fault.at() < gap.to() && fault.activeUntil() > gap.from() - SECOND);
+    }
+
+    /** Returns whether the only faults during a gap and just before it were delays, beside which it is not unusually long. */
+    private boolean isSlowness(Outages.Outage gap) {
+        return faultsAround(gap)
+                .map(fault -> fault.planned().fault().action() instanceof LinkFault.Impaired link
+                        && link.condition() instanceof LinkCondition.Late late
+                        && gap.length() / Outages.MIN_MEDIANS < late.by().mean())
+                .reduce((one, other) -> one && other)
+                .orElse(false);
+    }
+
+    /** Returns the longest outage in nanoseconds. */
+    public long longestOutage() {
+        return Outages.longest(gaps());
+    }
+
+    /**
+     * Returns whether an outage whose start or end no client saw may have lasted the given nanoseconds. Such an outage may have started
+     * with a fault before its first request, or lasted from its last failure until the next request.
+     */
+    public boolean mayHideOutage(long nanos) {
+        return IntStream.range(0, gaps().size()).anyMatch(index -> mayHaveLasted(index, nanos));
+    }
+
+    private boolean mayHaveLasted(int index, long nanos) {
+        Outages.Outage seen = gaps().get(index);
+        long previous = index == 0 ? ledger.from() : gaps().get(index - 1).to();
+        long next = index + 1 == gaps().size()
+                ? ledger.until()
+                : gaps().get(index + 1).from();
+        return next - previous >= nanos
+                && possibleLength(seen, failureTimes().contains(seen.to()), next) >= Math.max(nanos, seen.length() + 1);
+    }
+
+    private NavigableSet<Long> failureTimes() {
+        if (failureTimes == null) {
+            failureTimes = failureTimes(waiting());
+        }
+        return failureTimes;
+    }
+
+    private static NavigableSet<Long> failureTimes(List<Request> requests) {
+        return requests.stream()
+                .filter(request -> request.isFinished() && !request.succeeded())
+                .map(Request::endedAt)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the length of an outage. It is a lower bound if no response followed, or if much of it may have fallen between two requests. */
+    Measured measured(Outages.Outage outage) {
+        return new Measured(
+                outage.length(),
+                !outage.answered()
+                        || mayHaveLasted(
+                                Bisection.first(
+                                        gaps().size(),
+                                        index -> gaps().get(index).to() >= outage.to()),
+                                clearlyLonger(outage.length())));
+    }
+
+    /** Returns whether the longest outage is only a lower bound, given the timeout of a request in nanoseconds. */
+    public boolean isLongestOutageOpen(long timeout) {
+        return (ledger.until() == waiting.endedAt && isOutageCutShort(timeout))
+                || mayHideOutage(clearlyLonger(longestOutage()));
+    }
+
+    /** Requests only sample an outage, so a smaller uncertainty counts as the resolution of the measurement. */
+    private static long clearlyLonger(long nanos) {
+        return nanos + Math.max(nanos / 2, Outages.MIN_NANOS);
+    }
+
+    /** Returns by operation the shortest latency in nanoseconds that a timeout or the end of the run cut short. */
+    Map<String, Long> atLeastFrom() {
+        Map<String, List<Request>> timed = new TreeMap<>(ledger.timedByName());
+        timed.put(LatencyFigures.ALL, ledger.timed());
+        Map<String, Long> shortest = new TreeMap<>();
+        timed.forEach((name, own) ->
+                atLeastFrom(ledger, thresholdName(name), own).ifPresent(nanos -> shortest.put(name, nanos)));
+        return shortest;
+    }
+
+    /** Returns the latency in nanoseconds from which an operation's percentiles are lower bounds, given its timed requests in a part of the ledger. */
+    Optional<Long> atLeastFrom(RequestLedger part, String operation, List<Request> timed) {
+        // A stalled request is not timed until it is the slowest. The clients of a lock are meant to wait.
+        RequestLedger stalled = part.only(request -> request.outcome() == Request.Outcome.IN_PROGRESS
+                && (operation.equals(Threshold.ALL_OPERATIONS) || request.name().equals(operation))
+                && lockStep(request.name()) == null
+                && isUnusuallyLong(request.latency()));
+        return Stream.concat(part.with(timed).only(Request::isCutShort).all().stream(), stalled.due().stream())
+                .map(Request::latency)
+                .min(Long::compare);
+    }
+
+    private long possibleLength(Outages.Outage seen, boolean endsInFailure, long nextRequest) {
+        if (!endsInFailure && !isUnusuallyLong(seen.length())) {
+            return 0;
+        }
+        long lastSuccess = waiting().stream()
+                .filter(request -> request.succeeded() && request.endedAt() <= seen.from())
+                .mapToLong(Request::endedAt)
+                .reduce(ledger.from(), Math::max);
+        long from = history.effectiveFaults().stream()
+                .mapToLong(History.Fault::at)
+                .filter(at -> at >= lastSuccess)
+                .reduce(seen.from(), Math::min);
+        return (endsInFailure ? nextRequest : seen.to()) - from;
+    }
+
+    /** Returns whether a wait, in nanoseconds, is much longer than these requests usually take. */
+    boolean isUnusuallyLong(long wait) {
+        if (wait >= Outages.MIN_NANOS && unusualWait == 0) {
+            unusualWait = Outages.unusualWait(waiting());
+        }
+        return wait >= Math.max(Outages.MIN_NANOS, unusualWait);
+    }
+
+    /** Returns the nanoseconds of an outage that was still going on at the end of the measured period; 0 if there was none. */
+    long unfinishedOutage() {
+        return gaps().stream()
+                .filter(outage -> !outage.answered())
+                .mapToLong(Outages.Outage::length)
+                .sum();
+    }
+
+    /** Returns whether the measured period ended during an outage, given the timeout of a request in nanoseconds. */
+    public boolean endsInOutage(long timeout) {
+        long unfinished = unfinishedOutage();
+        return unfinished > timeout || isUnusuallyLong(unfinished);
+    }
+
+    /** Returns whether the end cut the longest outage short. A shorter final wait does not count while its requests can still succeed in time. */
+    private boolean isOutageCutShort(long timeout) {
+        return endsInOutage(timeout) && unfinishedOutage() >= Math.min(timeout, longestOutage());
+    }
+
+    /** Returns the unrounded throughput, longest outage or percentage of requests; empty if there is nothing to measure. */
+    public Optional<BigDecimal> value(MetricKind measure) {
+        return switch (measure) {
+            case UNAVAILABLE -> isScheduled() ? Optional.empty() : Optional.of(BigDecimal.valueOf(longestOutage()));
+            case THROUGHPUT -> MetricKind.ratio(ledger.responses(), SECOND, ledger.until() - ledger.from());
+            default -> measure.of(ledger.counts());
+        };
+    }
+
+    /** Collects the requests, measured from the end of the warm-up. Call this once. */
+    static MeasuredRequests of(PlayedRun played, @Nullable LockUsage electionOrJob) {
+        RunSetup setup = played.setup();
+        RunKind kind = played.kind();
+        History history = setup.simulation().history();
+        long now = setup.simulation().now();
+        RequestLedger all =
+                kind.ledger().orElseGet(() -> RequestLedger.of(HistoryRequests.of(history.operations(), now), now));
+        RequestLedger measured = all.between(kind.origin() + setup.scenario().warmUp(), now);
+        WaitingRequests waiting = WaitingRequests.of(played);
+        RequestLedger counted = electionOrJob instanceof JobRuns ? JobSkips.asSuccesses(measured, waiting) : measured;
+        return new MeasuredRequests(counted, history, waiting, electionOrJob);
+    }
+
+    /** Returns the name that thresholds have for an operation of a result. The two differ only for all operations together. */
+    public static String thresholdName(String operation) {
+        return operation.equals(LatencyFigures.ALL) ? Threshold.ALL_OPERATIONS : operation;
+    }
+}

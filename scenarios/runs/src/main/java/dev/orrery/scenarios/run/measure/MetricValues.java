@@ -1,0 +1,221 @@
+package dev.orrery.scenarios.run.measure;
+
+import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
+import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.OwnMetrics;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceCluster;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.run.observe.NoteRecorder;
+import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.exhibit.BackendLoad;
+import dev.orrery.sim.exhibit.Leadership;
+import dev.orrery.sim.exhibit.LoadBalance;
+import dev.orrery.sim.exhibit.LockUsage;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.metrics.Gauge;
+import dev.orrery.sim.metrics.Metrics;
+import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.Cluster;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** The value of each metric in a finished run. Thresholds, comparisons and assessments all take their values from here. */
+public class MetricValues {
+    private final Scenario scenario;
+    private final Simulation simulation;
+    private final NoteRecorder notes;
+    private final @Nullable LoadBalance balance;
+    private final @Nullable LockUsage lock;
+    private final Cluster cluster;
+    private final long origin;
+    private final MeasuredRequests requests;
+    private final Map<Part, MeasuredRequests> parts = new LinkedHashMap<>();
+
+    protected MetricValues(
+            PlayedRun played,
+            MeasuredRequests requests,
+            NoteRecorder notes,
+            @Nullable LoadBalance balance,
+            @Nullable LockUsage lock) {
+        RunSetup setup = played.setup();
+        scenario = setup.scenario();
+        simulation = setup.simulation();
+        cluster = setup.cluster();
+        origin = played.kind().origin();
+        this.requests = requests;
+        this.notes = notes;
+        this.balance = balance;
+        this.lock = lock;
+    }
+
+    /** Returns what the scenario lacks to measure a metric; empty if it lacks nothing. */
+    public Optional<String> unmetNeed(MetricKind measure) {
+        return mixesGroups(measure)
+                ? Optional.of("a single group of servers at the end of the run")
+                : measure.unmetNeed(scenario.system(), scenario.workload());
+    }
+
+    /** Returns whether a metric may mix the roles or commits of independent groups. */
+    private boolean mixesGroups(MetricKind measure) {
+        boolean isOfAGroup = measure.source() == Measure.Source.COMMITS || measure.source() == Measure.Source.LEADERS;
+        return isOfAGroup && !isOneGroup(cluster);
+    }
+
+    /** Returns the unrounded value of a metric; empty if there is nothing to measure. */
+    public Optional<BigDecimal> value(Metric metric) {
+        MetricKind measure = metric.measure();
+        long from = from(metric);
+        long until = until(metric);
+        // The requests of a test without a usable history are unknown, not absent.
+        boolean lacksRequests = scenario.system().hasServices()
+                && measure.needsRequests()
+                && requests.ledger().isEmpty();
+        if (from > until || lacksRequests || mixesGroups(measure)) {
+            return Optional.empty();
+        }
+        return switch (measure.source()) {
+            case LATENCIES -> metric.statistic(latencies(metric));
+            case OUTCOMES, RESPONSES, OUTAGES -> requests(metric).value(measure);
+            case LOST_WRITES -> writesLost(simulation).map(BigDecimal::valueOf);
+            case COMMITS -> notes.lag().longest(from, until).map(BigDecimal::valueOf);
+            case LEADERS -> Optional.of(BigDecimal.valueOf(notes.leaders().longest(from, until)));
+            case HOLDERS -> Optional.of(BigDecimal.valueOf(notes.holders().longest(from, until)));
+            case ELECTION, JOB -> Optional.ofNullable(lock).flatMap(usage -> measure.of(usage, from, until));
+            case TRAFFIC -> messagesPerOperation(measure, scenario, simulation, cluster);
+            case RING -> Optional.ofNullable(balance).flatMap(measure::of);
+            case EVENTS -> Optional.of(BigDecimal.valueOf(notes.count(metric.name(), from, until)));
+            case CACHES -> hitRate(from, until);
+            case OWN -> own().value(metric);
+            case VERDICTS -> Optional.empty();
+        };
+    }
+
+    /** Returns the metrics that the system recorded itself. */
+    public OwnMetrics own() {
+        return new OwnMetrics(simulation.metrics(), simulation.now());
+    }
+
+    private Optional<BigDecimal> hitRate(long from, long until) {
+        List<BackendLoad> since = cluster.backends(from);
+        List<BackendLoad> later = cluster.backends(until);
+        long hits = since.stream().mapToLong(BackendLoad::hits).sum()
+                - later.stream().mapToLong(BackendLoad::hits).sum();
+        long misses = since.stream().mapToLong(BackendLoad::misses).sum()
+                - later.stream().mapToLong(BackendLoad::misses).sum();
+        return MetricKind.ratio(hits, 100, hits + misses);
+    }
+
+    /** Returns whether a value is only a lower bound, because it was still growing when the run ended or clients stopped waiting. */
+    public boolean isCutShort(Metric metric) {
+        boolean reachesEnd = until(metric) == simulation.now();
+        return switch (metric.measure()) {
+            case UNAVAILABLE ->
+                requests(metric).isLongestOutageOpen(scenario.workload().timeout());
+            case REPLICA_LAG -> reachesEnd && notes.lag().isStalled(simulation.now());
+            case SEVERAL_LEADERS -> reachesEnd && notes.leaders().isOngoing();
+            case SEVERAL_HOLDERS -> reachesEnd && notes.holders().isOngoing();
+            case TAKEOVER ->
+                lock instanceof Leadership leaders
+                        && leaders.takeovers(from(metric), until(metric)).stream()
+                                .anyMatch(takeover -> takeover.successor() == null);
+            default -> false;
+        };
+    }
+
+    /** Returns the value of a metric, and whether it is only a lower bound; empty if there is nothing to measure. */
+    public Optional<Measured> measured(Metric metric) {
+        return value(metric)
+                .map(value -> new Measured(
+                        value, isCutShort(metric) || (metric.measure().isLatency() && isCapped(metric, value))));
+    }
+
+    /** Returns whether a latency depends on a request that was cut short. */
+    private boolean isCapped(Metric metric, BigDecimal value) {
+        RequestLedger ledger = requests(metric).ledger();
+        return requests(metric)
+                .atLeastFrom(ledger, metric.f(), timed(ledger, metric.f()))
+                .filter(shortest -> metric.measure() == MetricKind.MEAN || shortest <= value.longValue())
+                .isPresent();
+    }
+
+    public long from(Metric metric) {
+        return origin
+                + (metric.part().from() < 0 ? scenario.warmUp() : metric.part().from());
+    }
+
+    public long until(Metric metric) {
+        return origin + Math.min(metric.part().until(), simulation.now() - origin);
+    }
+
+    /** Returns the requests that were due in the measured part of the run. */
+    public MeasuredRequests requests(Metric metric) {
+        return parts.computeIfAbsent(
+                metric.part(), part -> requests.inZone(part.zone()).between(from(metric), until(metric)));
+    }
+
+    /** Returns the requests that the latency of an operation covers. */
+    public static List<Request> timed(RequestLedger ledger, String f) {
+        return f.equals(Threshold.ALL_OPERATIONS)
+                ? ledger.timed()
+                : ledger.timedByName().getOrDefault(f, List.of());
+    }
+
+    private LatencyDistribution latencies(Metric metric) {
+        RequestLedger ledger = requests(metric).ledger();
+        if (!metric.f().equals(Threshold.STABLE)) {
+            return LatencyDistribution.of(timed(ledger, metric.f()));
+        }
+        List<Operation> operations = ledger.sent().stream()
+                .map(request -> simulation.history().get(request.index()))
+                .toList();
+        return LatencyDistribution.of(StableLatencies.of(
+                operations, add -> add.intendedAt() >= from(metric) && add.intendedAt() <= until(metric)));
+    }
+
+    /** Returns the value of one of the two metrics that count messages per operation. */
+    static Optional<BigDecimal> messagesPerOperation(
+            MetricKind measure, Scenario scenario, Simulation simulation, Cluster cluster) {
+        History history = simulation.history();
+        List<String> nodes = new ArrayList<>();
+        scenario.system().servers().forEach(server -> nodes.add(server.name()));
+        boolean isMaelstroms = measure == MetricKind.MAELSTROM_MESSAGES;
+        if (isMaelstroms) {
+            nodes.addAll(cluster.services().keySet());
+        }
+        return MetricKind.ratio(
+                simulation.messagesAmong(nodes),
+                1,
+                isMaelstroms ? history.size() : history.count(Operation.Outcome.OK));
+    }
+
+    /** Returns the number of acknowledged writes that are lost; empty if the system does not count them. */
+    public static Optional<Long> writesLost(Simulation simulation) {
+        return Optional.ofNullable(
+                        simulation.metrics().gauges().get(new Metrics.Key(MetricKind.WRITES_LOST.word(), "")))
+                .map(Gauge::value);
+    }
+
+    /** Returns whether all servers that elect a leader elect the same leader. Roles and commits do not say to which group they belong. */
+    static boolean isOneGroup(Cluster cluster) {
+        return cluster instanceof ServiceCluster services
+                ? services.isOneGroup()
+                : cluster.electorates().stream()
+                                .filter(group -> group.size() > 1)
+                                .count()
+                        <= 1;
+    }
+}

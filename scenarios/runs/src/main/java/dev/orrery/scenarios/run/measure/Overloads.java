@@ -1,0 +1,73 @@
+package dev.orrery.scenarios.run.measure;
+
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.cpu.CpuUsage;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.schedule.Schedule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** The servers of a finished run that were busy without a pause while messages waited. Times are in virtual nanoseconds. */
+record Overloads(Simulation simulation, Schedule schedule) {
+    private static final int FULL_PERCENT = 99;
+
+    /** The percentage of a run for which a server must be full to count as overloaded. */
+    private static final int OVERLOADED_PERCENT = 10;
+
+    /** Describes the servers that lost messages or were full for much of the run; empty if there were none. */
+    String inRun() {
+        long end = simulation.now();
+        return describe(
+                usage -> usage.lostMessages() > 0 || 100 * full(usage, 0, end) >= OVERLOADED_PERCENT * end, 0, end);
+    }
+
+    /** Describes the servers that were full for most of an outage, or else of the second before it; empty if there were none. */
+    String around(long from, long to) {
+        String during = describe(usage -> 2 * full(usage, from, to) > to - from, from, to);
+        long start = Math.max(0, from - FaultPeriods.QUIET);
+        String before = describe(usage -> 2 * full(usage, start, from) > from - start, start, from);
+        return during.isEmpty() && !before.isEmpty() ? "just before, " + before : during;
+    }
+
+    private String describe(Predicate<CpuUsage> isOverloaded, long from, long to) {
+        List<String> names = new ArrayList<>();
+        int queue = 0;
+        for (NodeId node : simulation.nodes()) {
+            CpuUsage usage = simulation.cpuUsage(node);
+            if (usage != null && isOverloaded.test(usage)) {
+                names.add(node.name());
+                queue = windows(usage, from, to).map(usage::longestQueue).reduce(queue, Math::max);
+            }
+        }
+        // Other schedules hold events back, so queues grow without any load.
+        return names.isEmpty() || !schedule.equals(Schedule.TIME)
+                ? ""
+                : Counted.some(names) + (names.size() == 1 ? " was" : " were") + " overloaded, with up to "
+                        + Counted.of(queue, "message") + " waiting for the CPU";
+    }
+
+    private long full(CpuUsage usage, long from, long to) {
+        long width = usage.windowNanos();
+        return windows(usage, from, to)
+                .filter(i -> usage.longestQueue(i) > 1 && busyPercent(usage, i) >= FULL_PERCENT)
+                .mapToLong(i -> Math.min(to, (i + 1) * width) - Math.max(from, i * width))
+                .sum();
+    }
+
+    private static IntStream windows(CpuUsage usage, long from, long to) {
+        return IntStream.range(
+                (int) (from / usage.windowNanos()), (int) Math.min(usage.windows(), to / usage.windowNanos() + 1));
+    }
+
+    int busyPercent(CpuUsage usage, int window) {
+        long length = Math.min(usage.windowNanos(), simulation.now() - window * usage.windowNanos());
+        return percent(usage.busyNanos(window), length * usage.cores());
+    }
+
+    static int percent(long part, long whole) {
+        return whole == 0 ? 0 : (int) Math.round(100.0 * part / whole);
+    }
+}

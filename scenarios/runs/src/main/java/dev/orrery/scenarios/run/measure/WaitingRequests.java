@@ -1,0 +1,278 @@
+package dev.orrery.scenarios.run.measure;
+
+import dev.orrery.scenarios.SystemSpec;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.scenarios.run.play.RunKind;
+import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.sim.check.ScopedOutage;
+import dev.orrery.sim.exhibit.LockTerm;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.ProcessFault;
+import dev.orrery.sim.request.Outages;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.Request.Outcome;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.LockStep;
+import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.Clients;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The selection of the requests from which outages are computed. A lock is available while its holder works, even if that work never
+ * completes. A long poll says nothing about availability, and a dead or paused client does not wait for the system.
+ */
+public final class WaitingRequests {
+    /** The number of critical sections that must fail in a row to make a lock unavailable. */
+    private static final int MIN_IN_VAIN = 3;
+
+    /** By client, the times at which it failed while it held a lock, in virtual nanoseconds. */
+    private final Map<String, NavigableSet<Long>> failedHolders = new TreeMap<>();
+
+    /** By request, the time at which its client started to work, in virtual nanoseconds. */
+    private final Map<Integer, Long> workStarts;
+
+    final boolean isLock;
+
+    /** By node, the faults that paused it. */
+    private final Map<String, List<ExecutedFault>> pauses = new TreeMap<>();
+
+    /** The times at which healthy holders released a lock, in virtual nanoseconds. */
+    private final NavigableSet<Long> releases = new TreeSet<>();
+
+    /** The faults that had an effect. */
+    final List<ExecutedFault> faults;
+
+    private final long handOverNanos;
+    private final RunSetup setup;
+    private final Predicate<String> isLongPoll;
+    final long endedAt;
+
+    WaitingRequests(RunSetup setup, Map<Integer, Long> workStarts, Predicate<String> isLongPoll) {
+        this.setup = setup;
+        this.workStarts = workStarts;
+        this.isLongPoll = isLongPoll;
+        List<LockTerm> terms = setup.cluster().lockTerms();
+        faults = setup.faults().effective();
+        isLock = !terms.isEmpty();
+        handOverNanos =
+                handOverNanos(setup.scenario().system(), setup.scenario().workload());
+        endedAt = setup.simulation().now();
+        for (ExecutedFault fault : faults) {
+
+            if (fault.planned().fault().action() instanceof ProcessFault.Pause) {
+                fault.nodes()
+                        .forEach(node -> pauses.computeIfAbsent(node.name(), name -> new ArrayList<>())
+                                .add(fault));
+            }
+        }
+        for (LockTerm term : terms) {
+            if (term.end() == LockTerm.End.RELEASED) {
+                releases.add(term.until());
+            }
+            if (term.failed()) {
+                failedHolders
+                        .computeIfAbsent(term.client(), client -> new TreeSet<>())
+                        .add(term.workedUntil());
+            }
+        }
+    }
+
+    public List<Request> of(RequestLedger ledger) {
+        List<Request> waiting = new ArrayList<>(ledger.all().size());
+        BitSet futile = isLock ? futileWork(ledger) : new BitSet();
+        long delayedRelease =
+                isLock ? Outages.unusualWait(ledger.only(this::isRelease).sent()) : 0;
+        Map<String, Long> workEnds = new TreeMap<>();
+        for (Request request : ledger.sent()) {
+            if (isNoEvidence(request)) {
+                continue;
+            }
+            // A delayed release does not end an outage, because the lock may not be granted yet.
+            Request rest = isRelease(request) && request.serviceTime() >= delayedRelease
+                    ? request.ending(request.endedAt(), Outcome.UNKNOWN, 0)
+                    : withoutHandOver(request);
+            Long reported = workStarts.get(request.index());
+            if (reported != null) {
+                workEnds.put(request.client(), endOfWork(request, reported));
+            }
+            // A leader's request can continue the work of an earlier request that timed out.
+            long start = reported == null ? request.sentAt() : reported;
+            long end = Math.min(workEnds.getOrDefault(request.client(), 0L), request.endedAt());
+            if (isLock && request.workNanos() > 0 && !futile.get(request.index())) {
+                if (request.succeeded() && reported != null && request.endedAt() - end < Outages.MIN_NANOS) {
+                    waiting.add(request.from(request.sentAt()));
+                    continue;
+                } else if (end > start) {
+                    waiting.add(request.from(request.sentAt()).ending(end, Outcome.OK, end - start));
+                    rest = request.from(end).ending(request.endedAt(), request.outcome(), 0);
+                } else {
+                    rest = withoutWork(request);
+                }
+            }
+            if (!rest.isFinished()
+                    && rest.endedAt() < endedAt
+                    && rest.serviceTime() - rest.workNanos() >= Outages.MIN_NANOS) {
+                // Its client waited in vain until it was killed.
+                rest = rest.ending(rest.endedAt(), Outcome.UNKNOWN, rest.workNanos());
+            }
+            if ((rest.isFinished() || rest.endedAt() == endedAt) && (pauses.isEmpty() || !wasMostlyPaused(rest))) {
+                // Until it was sent, its client either waited for an earlier request or did not run.
+                waiting.add(rest.dueAt() == rest.sentAt() ? rest : rest.from(rest.sentAt()));
+            }
+        }
+        return waiting;
+    }
+
+    /** Returns the clients and keys that never succeeded again although others did, judged from a time in nanoseconds on. */
+    public List<String> unrecovered(List<Request> waiting, long from) {
+        long timeout = setup.scenario().workload().timeout();
+        // Which of a client's concurrent requests fail is arbitrary, so its stand-ins count as the client itself.
+        List<Request> byClient = withoutLostRaces(waiting).stream()
+                .map(request -> request.by(setup.faults().principal(request.client())))
+                .toList();
+        List<ScopedOutage> found =
+                ScopedOutage.find(byClient, setup.simulation().history(), from, timeout, endedAt);
+        // A rare key may simply have had no request since the other keys recovered. A client's recovery says nothing
+        // about a key.
+        Map<Boolean, Long> recoveredAt = new TreeMap<>();
+        found.stream()
+                .filter(each -> each.outage().answered())
+                .forEach(each -> recoveredAt.merge(each.isOfClient(), each.lastMissAt(), Math::max));
+        // Larger outages may explain all failures of a smaller one, as when a healthy client asks only for dead keys.
+        Set<Integer> explained = new TreeSet<>();
+        return found.stream()
+                .filter(each -> each.lastsUntil(endedAt)
+                        && each.lastMissAt() - recoveredAt.getOrDefault(each.isOfClient(), 0L) > timeout)
+                .sorted(Comparator.comparingInt(each -> -each.missed().size()))
+                .filter(each -> explained.addAll(
+                        each.missed().stream().map(Request::index).toList()))
+                .map(ScopedOutage::scope)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Omits the attempts to acquire a lock that one client held for most of their wait, as the attempts of a standby. */
+    public List<Request> withoutLostRaces(List<Request> waiting) {
+        NavigableMap<Long, Long> terms = new TreeMap<>();
+        setup.cluster().lockTerms().forEach(term -> terms.put(term.from(), term.claimedUntil()));
+        return !isLock
+                ? waiting
+                : waiting.stream()
+                        .filter(request -> {
+                            Map.Entry<Long, Long> term = terms.floorEntry(request.sentAt() + request.latency() / 2);
+                            LockStep step = lockStep(request.name());
+                            return term == null
+                                    || request.succeeded()
+                                    || (step != LockStep.ACQUIRE && step != LockStep.TRY)
+                                    || 2
+                                                    * (Math.min(term.getValue(), request.endedAt())
+                                                            - Math.max(term.getKey(), request.sentAt()))
+                                            < request.latency();
+                        })
+                        .toList();
+    }
+
+    /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */
+    private static long handOverNanos(SystemSpec system, WorkloadSpec workload) {
+        if (workload.provider().exclusiveNanos(workload.options()) == 0) {
+            return 0;
+        }
+        long delay = system.provider().lockRetryNanos(system.options());
+        return Durations.plus(delay, delay / 4);
+    }
+
+    @Nullable
+    LockStep lockStep(String f) {
+        return setup.scenario().system().provider().lockStep(f);
+    }
+
+    /** Returns whether a request says nothing about availability. */
+    private boolean isNoEvidence(Request request) {
+        LockStep step = lockStep(request.name());
+        return isLongPoll.test(request.name())
+                || ((step == LockStep.RELEASE || step == LockStep.EXTEND)
+                        && Boolean.FALSE.equals(setup.simulation()
+                                .history()
+                                .get(request.index())
+                                .output()));
+    }
+
+    private boolean isRelease(Request request) {
+        return isLock && request.succeeded() && lockStep(request.name()) == LockStep.RELEASE;
+    }
+
+    /** Counts the time from a release to the next acquisition as work, if waiting clients were only between two attempts. */
+    private Request withoutHandOver(Request request) {
+        Long released = releases.floor(request.endedAt());
+        if (released == null
+                || lockStep(request.name()) != LockStep.ACQUIRE
+                || !(request.succeeded() || request.outcome() == Outcome.IN_PROGRESS)
+                || request.endedAt() - released >= handOverNanos) {
+            return request;
+        }
+        return request.from(Math.min(released, request.sentAt()))
+                .ending(request.endedAt(), Outcome.OK, request.endedAt() - released);
+    }
+
+    private boolean wasMostlyPaused(Request request) {
+        long paused = 0;
+        for (ExecutedFault pause : pauses.getOrDefault(request.client(), List.of())) {
+            paused += Math.max(
+                    0, Math.min(pause.activeUntil(), request.endedAt()) - Math.max(pause.at(), request.sentAt()));
+        }
+        return 2 * paused > request.endedAt() - request.sentAt();
+    }
+
+    /** Returns the indices of the work that failed several times in a row, which is no sign of an available lock. */
+    private static BitSet futileWork(RequestLedger ledger) {
+        BitSet futile = new BitSet();
+        List<Integer> row = new ArrayList<>();
+        for (Request work : ledger.only(request -> request.workNanos() > 0 && request.isFinished())
+                .sent()) {
+            row.add(work.index());
+            if (work.succeeded()) {
+                row.clear();
+            } else if (row.size() > MIN_IN_VAIN) {
+                // The first may have been healthy until a fault hit its write.
+                row.remove(0);
+                row.forEach(futile::set);
+            }
+        }
+        return futile;
+    }
+
+    /** Returns a holder's request that only waited for the resource. It keeps 1 ns of work, so that it remains an attempt to work. */
+    private Request withoutWork(Request request) {
+        boolean waitedUntilTheEnd = !request.isFinished() && request.endedAt() == endedAt;
+        return request.ending(request.endedAt(), waitedUntilTheEnd ? Outcome.UNKNOWN : request.outcome(), 1);
+    }
+
+    private long endOfWork(Request request, long start) {
+        NavigableSet<Long> failures = failedHolders.get(request.client());
+        Long failedAt = failures == null ? null : failures.ceiling(start);
+        long end = start + request.workNanos();
+        return failedAt == null ? end : Math.min(end, failedAt);
+    }
+
+    public static WaitingRequests of(PlayedRun played) {
+        RunKind kind = played.kind();
+        return new WaitingRequests(
+                played.setup(),
+                kind.clients().map(Clients::workStarts).orElse(Collections.emptyMap()),
+                kind::isLongPoll);
+    }
+}

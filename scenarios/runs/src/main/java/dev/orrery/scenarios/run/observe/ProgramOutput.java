@@ -1,0 +1,89 @@
+package dev.orrery.scenarios.run.observe;
+
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.PrintedLine;
+import dev.orrery.sim.node.ProcessExit;
+import dev.orrery.sim.service.ServiceHost;
+import java.util.ArrayList;
+import java.util.List;
+
+/** An observer that records what the nodes of a run print, and what the run says about its own phases. */
+public final class ProgramOutput implements Observer {
+    /** The source of the lines about faults. */
+    public static final String FAULT = "fault";
+
+    /** The source of the lines about the phases of a run. */
+    public static final String ORRERY = "orrery";
+
+    /** The source of the lines with a failure. */
+    public static final String FAILED = "FAILED";
+
+    /** The start of what Orrery adds to a program's output. */
+    public static final String REMARK = "orrery: ";
+
+    /** The time before an exit in which a program's output may give the reason. */
+    private static final long LAST_WORDS_NANOS = 1_000_000_000;
+
+    private static final int MAX_REFUSALS = 3;
+
+    /**
+     * A recorded line.
+     *
+     * @param at the time in nanoseconds
+     * @param source the node that printed it, or a word such as {@code fault}
+     */
+    public record Entry(long at, String source, String text) {}
+
+    private final List<Entry> lines = new ArrayList<>();
+    private final List<Entry> downs = new ArrayList<>();
+
+    @Override
+    public void down(NodeId node, long at) {
+        downs.add(new Entry(at, FAULT, node + " is down"));
+    }
+
+    @Override
+    public void note(NodeId node, String event, String field, long value, long at) {
+        if (PrintedLine.matches(event)) {
+            lines.add(new Entry(at, node.name(), PrintedLine.text(event)));
+        }
+    }
+
+    public void add(long at, String source, String text) {
+        lines.add(new Entry(at, source, text));
+    }
+
+    /** Returns the lines, which grow during the run. */
+    public List<Entry> lines() {
+        return lines;
+    }
+
+    /** Returns a line for each time that a node went down. */
+    public List<Entry> downs() {
+        return downs;
+    }
+
+    /** Returns the end of a message about an exit, with the reason that the program printed shortly before. */
+    public String lastWords(ProcessExit exit) {
+        return FailureLine.suffix(lines.stream()
+                .filter(line -> line.source().equals(exit.node().name())
+                        && line.at() <= exit.at()
+                        && line.at() > exit.at() - LAST_WORDS_NANOS)
+                .map(Entry::text)
+                .filter(text -> !text.startsWith(REMARK) || text.startsWith(ServiceHost.FAILED_COMMAND))
+                .toList());
+    }
+
+    /** Returns further lines for a message, with the last calls of a node that failed because they are not simulated. */
+    public String refusedCalls(NodeId node) {
+        List<String> refusals = lines.stream()
+                .filter(line -> line.source().equals(node.name()))
+                .map(Entry::text)
+                .filter(text -> text.startsWith(REMARK) && text.endsWith(ServiceHost.REFUSED_CALL))
+                .map(text -> "\n" + text.substring(REMARK.length()))
+                .distinct()
+                .toList();
+        return String.join("", refusals.subList(Math.max(0, refusals.size() - MAX_REFUSALS), refusals.size()));
+    }
+}

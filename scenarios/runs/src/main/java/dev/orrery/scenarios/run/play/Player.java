@@ -1,0 +1,91 @@
+package dev.orrery.scenarios.run.play;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.ServiceCluster;
+import dev.orrery.scenarios.language.ReleaseDefaults;
+import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.SimulationException;
+import dev.orrery.sim.check.Witness;
+import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.ProgramStoppedException;
+import dev.orrery.sim.system.SetupException;
+import java.util.List;
+
+/** The entry to this stage: it builds the simulation of a scenario, and drives it to its end. */
+public final class Player {
+    private final RunSetup setup;
+    private final RunKind kind;
+
+    /** Builds a simulation whose nodes have not started. */
+    public Player(Scenario scenario, Seed seed, RunOptions options, ReleaseDefaults defaults) {
+        setup = new RunSetup(scenario, seed, options, defaults);
+        kind = kindOf(setup);
+    }
+
+    public Simulation simulation() {
+        return setup.simulation();
+    }
+
+    /** Returns the nodes that will send requests, as far as they are known before the run. */
+    public List<String> plannedClients() {
+        return kind.plannedClients();
+    }
+
+    /** Plays the run, and completes its history. Call this once. */
+    public PlayedRun play() {
+        PlayedRun played = playToTheEnd();
+        setup.faults().markInHistory();
+        recordLinearizationPoints(setup.simulation().history(), played.witness());
+        return played;
+    }
+
+    /** Plays the run, and ends its processes even if one of them throws. */
+    private PlayedRun playToTheEnd() {
+        try {
+            RunEnd end = kind.play();
+            setup.simulation().end();
+            return new PlayedRun(setup, kind, end, /* broken= */ null);
+        } catch (SimulationException thrown) {
+            endAfter(thrown);
+            if (thrown.getCause() instanceof SetupException cause && cause.isUnsupported()) {
+                throw cause;
+            }
+            return thrown.getCause() instanceof ProgramStoppedException
+                            && setup.options().progress().isCancelled()
+                    ? new PlayedRun(setup, kind, RunEnd.INTERRUPTED, /* broken= */ null)
+                    : new PlayedRun(setup, kind, RunEnd.STOPPED, thrown);
+        }
+    }
+
+    /** Lets all processes release what they hold outside the simulation. What they throw now follows from the first failure. */
+    private void endAfter(SimulationException thrown) {
+        try {
+            setup.simulation().end();
+        } catch (SimulationException another) {
+            thrown.addSuppressed(another);
+        }
+    }
+
+    /** Adds the reported linearization points to the history, so that later checks can use them too. */
+    private static void recordLinearizationPoints(History history, Witness witness) {
+        for (int operation = 0; operation < history.size(); operation++) {
+            long place = witness.placeOf(operation);
+            if (place != Witness.NOWHERE) {
+                history.tookEffect(operation, place);
+            }
+        }
+    }
+
+    /** Chooses the kind of a run whose nodes have not started. */
+    private static RunKind kindOf(RunSetup setup) {
+        if (setup.cluster() instanceof Script script) {
+            return new ScriptRun(setup, script, new Stage(setup));
+        }
+        return setup.cluster() instanceof ServiceCluster services
+                ? new ServiceRun(setup, services)
+                : new WorkloadRun(setup);
+    }
+}

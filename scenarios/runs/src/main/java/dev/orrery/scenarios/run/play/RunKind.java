@@ -1,0 +1,45 @@
+package dev.orrery.scenarios.run.play;
+
+import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.workload.Clients;
+import java.util.List;
+import java.util.Optional;
+
+/** The parts of a run that depend on what drives it: a {@link WorkloadRun workload}, the test of {@link ServiceRun services}, or a {@link ScriptRun script}. */
+public interface RunKind {
+    /** Returns the nodes that will send requests, as far as they are known before the run. */
+    List<String> plannedClients();
+
+    /** Starts the nodes and the faults, and runs until the end, an interruption, or an exception of the system. */
+    RunEnd play();
+
+    /** Returns the built-in clients that have started. */
+    default Optional<Clients> clients() {
+        return Optional.empty();
+    }
+
+    /** Returns every request that was due; empty if only the history knows the requests. */
+    default Optional<RequestLedger> ledger() {
+        return Optional.empty();
+    }
+
+    /** Returns whether an operation waits by design. */
+    default boolean isLongPoll(String operation) {
+        return false;
+    }
+
+    /** Returns the virtual nanoseconds from which the scenario's times count. */
+    default long origin() {
+        return 0;
+    }
+
+    /** Returns the last traced event before the run was reseeded; 0 if it was not reseeded or not traced. */
+    default long tracedBeforeReseeding() {
+        return 0;
+    }
+
+    /** Returns the nodes that the result lists as the system. */
+    List<NodeId> systemNodes();
+}

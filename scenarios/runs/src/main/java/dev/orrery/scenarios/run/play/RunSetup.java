@@ -1,0 +1,258 @@
+package dev.orrery.scenarios.run.play;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.language.ReleaseDefaults;
+import dev.orrery.scenarios.run.observe.ExitReasons;
+import dev.orrery.scenarios.run.observe.FieldState;
+import dev.orrery.scenarios.run.observe.NoteRecorder;
+import dev.orrery.scenarios.run.observe.OperationSteps;
+import dev.orrery.scenarios.run.observe.ProgramOutput;
+import dev.orrery.scenarios.run.observe.Recording;
+import dev.orrery.scenarios.run.observe.ReportKeeper;
+import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.Scrutiny;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.SimulationConfig;
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.fault.FaultPlan;
+import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.history.Provenance;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.RandomStream;
+import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.schedule.Schedule;
+import dev.orrery.sim.system.Cluster;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The fixed parts of one run: its simulation, cluster, fault injector and observers. A {@link RunKind} starts the nodes. */
+public final class RunSetup {
+    private final Scenario scenario;
+    private final Seed seed;
+    private final RunOptions options;
+    private final ReleaseDefaults defaults;
+    private final Simulation simulation;
+    private final Cluster cluster;
+    private final IntFunction<long @Nullable []> latencyParts;
+
+    private final NoteRecorder notes;
+    private final ReportKeeper reports = new ReportKeeper();
+    private final FaultInjector faults;
+    private final ProgramOutput log = new ProgramOutput();
+    private final OperationSteps operationSteps;
+
+    /** Creates a simulation without nodes. */
+    RunSetup(Scenario scenario, Seed seed, RunOptions options, ReleaseDefaults defaults) {
+        this.scenario = scenario;
+        this.defaults = defaults;
+        this.seed = seed;
+        this.options = options;
+        simulation = new Simulation(
+                seed,
+                new SimulationConfig(scenario.network(), scenario.disk(), stepBudget(scenario)),
+                scrutiny(options),
+                schedule(scenario));
+        if (options.recording().steps()) {
+            simulation.recordSteps(FieldState.reader());
+        }
+        operationSteps = new OperationSteps(simulation.digest());
+        if (options.reports() || options.recording().steps()) {
+            simulation.history().listen(operationSteps);
+        }
+        latencyParts = options.reports() ? simulation.splitLatencies() : operation -> null;
+        cluster = scenario.system().cluster();
+        notes = new NoteRecorder(scenario.goals(), scenario.thresholds());
+        observe();
+        faults = new FaultInjector(FaultPlan.NONE, simulation, this::addServer);
+        faults.electorates(cluster::electorates);
+        faults.dependsOn(cluster::dependsOn);
+    }
+
+    /**
+     * Returns the maximum number of events at one instant: a million, or for very many servers a hundred for each pair of
+     * them.
+     */
+    private static int stepBudget(Scenario scenario) {
+        long servers = scenario.system().nodes().size();
+        return (int)
+                Math.min(Integer.MAX_VALUE, Math.max(SimulationConfig.DEFAULT.stepBudget(), 100 * servers * servers));
+    }
+
+    private static Schedule schedule(Scenario scenario) {
+        Heal heal = scenario.faults().heal();
+        return scenario.schedule() instanceof Schedule.Pct pct && heal != null
+                ? pct.calmFrom(heal.at())
+                : scenario.schedule();
+    }
+
+    private static Scrutiny scrutiny(RunOptions options) {
+        Scrutiny scrutiny = options.keepGoing() ? Scrutiny.DEFAULT.continueAfterViolation() : Scrutiny.DEFAULT;
+        scrutiny = options.paranoid() ? scrutiny.detectMutation() : scrutiny;
+        if (options.recording() instanceof Recording.Last last) {
+            return (last.steps() ? scrutiny.recordState() : scrutiny).tracing(last.events());
+        }
+        return options.recording() instanceof Recording.Stream
+                ? scrutiny.tracing(Recording.Stream.IN_MEMORY).recordState()
+                : scrutiny;
+    }
+
+    /** Stores the workload and its checks in the history, so that it can be checked again without the scenario. */
+    void recordProvenance() {
+        WorkloadSpec workload = scenario.workload();
+        Map<String, String> chosen = workload.options().texts();
+        workload.provider().options().forEach(option -> chosen.remove(option.name(), option.initial()));
+        List<String> checks = scenario.checks().stream()
+                .filter(Check.OnHistory.class::isInstance)
+                .map(Check::name)
+                .toList();
+        simulation.history().setProvenance(new Provenance(workload.provider().name(), chosen, checks));
+    }
+
+    /** Starts faults whose times count from now. */
+    void startFaults(FaultPlan plan) {
+        if (defaults != ReleaseDefaults.CURRENT) {
+            faults.start(plan);
+            return;
+        }
+        if (scenario.system().hasServices()) {
+            faults.hostsPrograms();
+        }
+        // A correct system would miss a check's deadline during a long fault.
+        faults.start(
+                plan,
+                plan.nemesis() == null || scenario.checks().stream().anyMatch(Deadlines::hasDeadline)
+                        ? 0
+                        : scenario.duration());
+    }
+
+    NodeId addServer(String name, @Nullable String zone) {
+        return addServer(name, zone, 0);
+    }
+
+    /** Adds a server with a number of cores; 0 stands for the scenario's default. */
+    NodeId addServer(String name, @Nullable String zone, int cores) {
+        NodeId server = add(name, cluster::server, zone);
+        scenario.cpu().ifPresent(cpu -> simulation.setCpu(server, cores == 0 ? cpu : cpu.withCores(cores)));
+        return server;
+    }
+
+    /** Adds a node with a random clock error. */
+    NodeId add(String name, ProcessFactory process, @Nullable String zone) {
+        return simulation.add(name, process, skew(name), drift(name), zone);
+    }
+
+    private void observe() {
+        simulation.observe(cluster.observer());
+        if (options.reports() || !notes.isEmpty()) {
+            simulation.observe(notes);
+        }
+        if (options.reports()) {
+            simulation.observe(cluster.recorder());
+            simulation.observe(reports);
+        }
+        Observer other = options.observer();
+        if (other != null) {
+            simulation.observe(other);
+        }
+        if (keepsLog()) {
+            simulation.observe(log);
+        }
+    }
+
+    /** Returns whether the output of programs is recorded. The verdicts on services quote it. */
+    public boolean keepsLog() {
+        return scenario.system().hasServices()
+                || (options.reports() && scenario.system().isNative());
+    }
+
+    private long skew(String node) {
+        return between(-scenario.clock().skew(), scenario.clock().skew(), "skew " + node);
+    }
+
+    private long drift(String node) {
+        return between(-scenario.clock().driftPpm(), scenario.clock().driftPpm(), "drift " + node);
+    }
+
+    private long between(long min, long max, String stream) {
+        return min == max ? min : min + new RandomStream(seed.key(stream)).below(max - min + 1);
+    }
+
+    boolean shouldContinue() {
+        options.progress().report(Math.min(simulation.now(), scenario.duration()), scenario.duration());
+        return !options.progress().isCancelled() && simulation.digest().events() < options.maxEvents();
+    }
+
+    public Scenario scenario() {
+        return scenario;
+    }
+
+    public Seed seed() {
+        return seed;
+    }
+
+    public RunOptions options() {
+        return options;
+    }
+
+    public ReleaseDefaults defaults() {
+        return defaults;
+    }
+
+    public ProgramOutput log() {
+        return log;
+    }
+
+    public OperationSteps operationSteps() {
+        return operationSteps;
+    }
+
+    public Simulation simulation() {
+        return simulation;
+    }
+
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    /** Returns the system's explanation of outages; where it has none, processes that ended themselves. */
+    public StallReason stallReason() {
+        StallReason system = cluster.stallReason();
+        StallReason exits = new ExitReasons(simulation.exits());
+        return (from, to) -> {
+            String reason = system.between(from, to);
+            return reason == null ? exits.between(from, to) : reason;
+        };
+    }
+
+    public FaultInjector faults() {
+        return faults;
+    }
+
+    /** Returns the parts of a successful operation's latency by its index; they are recorded only for a run with reports. */
+    public IntFunction<long @Nullable []> latencyParts() {
+        return latencyParts;
+    }
+
+    /** Returns the operations that were due after the warm-up. */
+    public List<Operation> measuredOperations() {
+        return simulation.history().operations().stream()
+                .filter(operation -> operation.intendedAt() >= scenario.warmUp())
+                .toList();
+    }
+
+    public NoteRecorder notes() {
+        return notes;
+    }
+
+    public ReportKeeper reports() {
+        return reports;
+    }
+}

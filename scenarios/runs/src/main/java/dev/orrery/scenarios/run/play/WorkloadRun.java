@@ -1,0 +1,212 @@
+package dev.orrery.scenarios.run.play;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.SystemSpec;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.scenarios.language.ReleaseDefaults;
+import dev.orrery.scenarios.run.observe.RunOptions.Reseeding;
+import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.check.Check;
+import dev.orrery.sim.check.HistoryWatch;
+import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.engine.RunEnd;
+import dev.orrery.sim.fault.FaultInjector;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.trace.Trace;
+import dev.orrery.sim.workload.Clients;
+import dev.orrery.sim.workload.Workload;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A run in which built-in clients send a workload to the servers for the scenario's duration. */
+public final class WorkloadRun implements RunKind {
+    private final RunSetup setup;
+    private final Scenario scenario;
+    private final Simulation simulation;
+    private final Cluster cluster;
+    private final FaultInjector faults;
+    private final Workload workload;
+    private final Map<String, Invariant> invariants = new LinkedHashMap<>();
+    private @Nullable Clients clients;
+    private long tracedBeforeReseeding;
+    private boolean isCancelled;
+
+    WorkloadRun(RunSetup setup) {
+        this.setup = setup;
+        scenario = setup.scenario();
+        simulation = setup.simulation();
+        cluster = setup.cluster();
+        faults = setup.faults();
+        workload = scenario.workload().workload(scenario.duration());
+    }
+
+    /** Returns the invariants by the names of their checks. */
+    public Map<String, Invariant> invariants() {
+        return invariants;
+    }
+
+    @Override
+    public List<String> plannedClients() {
+        return IntStream.rangeClosed(1, scenario.workload().load().clients())
+                .mapToObj(client -> "c" + client)
+                .toList();
+    }
+
+    @Override
+    public RunEnd play() {
+        setup.recordProvenance();
+        setup.startFaults(scenario.faults());
+        addInvariants();
+        addServers();
+        clients = addClients();
+        return runForDuration();
+    }
+
+    private void addInvariants() {
+        for (Check check : scenario.checks()) {
+            if (check instanceof Check.OnNodes onNodes) {
+                Invariant invariant = onNodes.make().get();
+                invariants.put(check.name(), invariant);
+                simulation.watch(invariant);
+            } else if (check instanceof Check.OnHistory onHistory) {
+                HistoryWatch watch = onHistory.make().get().watch();
+                if (watch != null) {
+                    simulation.watch(watch);
+                }
+            }
+        }
+    }
+
+    private void addServers() {
+        scenario.system().nodes().forEach(server -> simulation.announce(server.name(), server.zone()));
+        cluster.services().keySet().forEach(service -> simulation.announce(service, null));
+        boolean hasOwnServers = scenario.system().nodes().stream()
+                .limit(scenario.system().serverCount())
+                .anyMatch(server -> server.command() == null);
+        for (SystemSpec.Node server : scenario.system().nodes()) {
+            NodeId node = setup.addServer(server.name(), server.zone(), server.cores());
+            faults.server(node);
+            if (hasOwnServers && server.command() != null) {
+                faults.companion(node);
+            }
+        }
+        scenario.system().resource().ifPresent(faults::resource);
+        List<String> fallible = scenario.system()
+                .provider()
+                .fallibleServices(
+                        scenario.system().nodes().size(), scenario.system().options());
+        cluster.services().forEach((name, process) -> {
+            NodeId service = setup.add(name, process, null);
+            if (fallible.contains(name)) {
+                faults.fallibleService(service);
+                includeInNemesis(service);
+            } else {
+                faults.service(service);
+            }
+        });
+    }
+
+    private Clients addClients() {
+        WorkloadSpec spec = scenario.workload();
+        Clients added = Clients.add(
+                simulation,
+                cluster,
+                workload,
+                spec.load(),
+                spec.timeout(),
+                spec.driver(),
+                spec.only(),
+                spec.planned(),
+                new ClientArrival());
+        if (setup.options().reports()) {
+            added.onSend(setup.reports()::requestSent);
+        }
+        added.ids().forEach(faults::client);
+        added.ids().forEach(this::includeInNemesis);
+        return added;
+    }
+
+    private void includeInNemesis(NodeId node) {
+        if (setup.defaults() != ReleaseDefaults.UNTIL_0_4 && cluster.takesPart(node)) {
+            faults.participant(node);
+        }
+    }
+
+    private final class ClientArrival implements Clients.Arrival {
+        private final int[] positions = setup.defaults() == ReleaseDefaults.CURRENT
+                ? scenario.workload().zones().interleaved()
+                : new int[0];
+
+        @Override
+        public int position(int client) {
+            return client < positions.length ? positions[client] : client;
+        }
+
+        @Override
+        public NodeId add(String name, ProcessFactory client) {
+            int number = Integer.parseInt(name.substring(1)) - 1;
+            return setup.add(name, client, scenario.workload().zones().zoneOf(number));
+        }
+
+        @Override
+        public NodeId addStandIn(String name, ProcessFactory client, NodeId initial) {
+            faults.standIn(name, initial);
+            return setup.add(name, client, simulation.zone(initial));
+        }
+    }
+
+    private RunEnd runForDuration() {
+        Reseeding reseeding = setup.options().reseeding();
+        if (reseeding != null) {
+            simulation.runToEvent(reseeding.afterEvent(), scenario.duration());
+            Trace trace = simulation.trace();
+            tracedBeforeReseeding = trace == null ? 0 : trace.last();
+            simulation.reseed(reseeding.seed());
+        }
+        RunEnd end = simulation.runUntil(scenario.duration(), () -> {
+            boolean continues = setup.shouldContinue();
+            isCancelled = !continues && setup.options().progress().isCancelled();
+            return continues;
+        });
+        // The final checks of an interrupted run may find a violation, which does not make the run complete.
+        return isCancelled ? RunEnd.INTERRUPTED : end;
+    }
+
+    @Override
+    public Optional<Clients> clients() {
+        return Optional.ofNullable(clients);
+    }
+
+    @Override
+    public Optional<RequestLedger> ledger() {
+        NavigableSet<Long> bounds = new TreeSet<>(List.of(scenario.warmUp()));
+        scenario.thresholds()
+                .forEach(limit ->
+                        bounds.addAll(List.of(limit.part().from(), limit.part().until())));
+        return clients().map(all -> all.ledger(workload, scenario.workload().mix(), bounds));
+    }
+
+    @Override
+    public boolean isLongPoll(String operation) {
+        return workload.isLongPoll(operation);
+    }
+
+    @Override
+    public long tracedBeforeReseeding() {
+        return tracedBeforeReseeding;
+    }
+
+    @Override
+    public List<NodeId> systemNodes() {
+        return scenario.system().servers();
+    }
+}
