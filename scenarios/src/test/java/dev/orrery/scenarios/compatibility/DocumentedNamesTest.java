@@ -115,7 +115,8 @@ final class DocumentedNamesTest {
                 "offered-fields.txt",
                 "offered-fields-0.3.0.txt",
                 "offered-fields-0.4.0.txt",
-                "offered-fields-0.5.0.txt")) {
+                "offered-fields-0.5.0.txt",
+                "offered-fields-0.6.0.txt")) {
             for (String paragraph : TextFile.resource(OfferedWords.class, list).split("\n\n", -1)) {
                 List<String> lines = paragraph.lines().toList();
                 commands.computeIfAbsent(lines.get(0), first -> new TreeSet<>()).addAll(lines.subList(1, lines.size()));
@@ -125,7 +126,7 @@ final class DocumentedNamesTest {
     }
 
     private static JsonNode run(String[] words, Path directory) throws IOException {
-        ReleasedFiles files = ReleasedFiles.copy("v1-b2e9c141", directory);
+        ReleasedFiles files = ReleasedFiles.copy("v1-38689f0c", directory);
         Outcome outcome = files.run(words);
         assertFalse(outcome.out().isEmpty(), outcome::err);
         return JsonMapper.shared().readTree(outcome.out());

@@ -22,7 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Tests that each command still prints the JSON fields that the releases printed. Each paragraph of a release's list has a command, which runs
- * on the files that this release wrote, followed by the paths of its fields.
+ * on the files that this release wrote, followed by the paths of its fields. From 0.6.0 on, a list has only the commands that are needed to
+ * show the new fields, because the earlier lists cover the rest.
  */
 @Tag("long")
 final class OfferedFieldsTest {
@@ -31,7 +32,8 @@ final class OfferedFieldsTest {
                         read("offered-fields.txt", "v1-4c7c561a"),
                         read("offered-fields-0.3.0.txt", "v1-bb514a2f"),
                         read("offered-fields-0.4.0.txt", "v1-82eb8785"),
-                        read("offered-fields-0.5.0.txt", "v1-b2e9c141"))
+                        read("offered-fields-0.5.0.txt", "v1-b2e9c141"),
+                        read("offered-fields-0.6.0.txt", "v1-38689f0c"))
                 .flatMap(commands -> commands);
     }
 

@@ -45,7 +45,8 @@ final class OfferedWordsTest {
         "v1-371baabf, runs/transfers/0x1",
         "v1-bb514a2f, runs/small/0x1",
         "v1-82eb8785, runs/small/0x1",
-        "v1-b2e9c141, runs/small/0x1"
+        "v1-b2e9c141, runs/small/0x1",
+        "v1-38689f0c, runs/small/0x1"
     })
     void resultHasTheFieldsThatItHadInARelease(String version, String run, @TempDir Path folder) throws IOException {
         ReleasedFiles files = ReleasedFiles.copy(version, folder);
