@@ -9,7 +9,7 @@ import dev.orrery.scenarios.run.measure.MeasuredRun;
 import dev.orrery.scenarios.run.observe.ExitReasons;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.RunSetup;
-import dev.orrery.scenarios.run.play.ServiceRun;
+import dev.orrery.scenarios.run.play.ServiceCourse;
 import dev.orrery.scenarios.run.play.WorkloadRun;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.exhibit.JobRuns;
@@ -58,20 +58,22 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
 
     private static List<FaultWarning> untestedFaults(PlayedRun played) {
         RunSetup setup = played.setup();
-        if (played.kind() instanceof ServiceRun services) {
-            return ServiceWarnings.of(services.course(), setup);
+        if (played.kind() instanceof WorkloadRun) {
+            return FaultWarnings.of(
+                    setup, setup.simulation().now() >= setup.scenario().duration());
         }
-        return played.kind() instanceof WorkloadRun
-                ? FaultWarnings.of(
-                        setup, setup.simulation().now() >= setup.scenario().duration())
-                : List.of();
+        return played.kind()
+                .course()
+                .map(course -> ServiceWarnings.of(course, setup))
+                .orElse(List.of());
     }
 
     private static @Nullable String programNotice(JudgedRun judged) {
         PlayedRun played = judged.measured().played();
         Simulation ended = played.setup().simulation();
-        return played.kind() instanceof ServiceRun services
-                ? ServiceWarnings.unseenPaths(services.course(), played.setup(), judged.failsWithoutFaults())
-                : new ExitReasons(ended.exits()).between(0, ended.now());
+        ServiceCourse course = played.kind().course().orElse(null);
+        return course == null
+                ? new ExitReasons(ended.exits()).between(0, ended.now())
+                : ServiceWarnings.unseenPaths(course, played.setup(), judged.failsWithoutFaults());
     }
 }

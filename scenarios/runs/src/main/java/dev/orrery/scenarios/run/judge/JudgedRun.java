@@ -10,7 +10,6 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.ScriptRun;
-import dev.orrery.scenarios.run.play.ServiceRun;
 import dev.orrery.scenarios.run.play.WorkloadRun;
 import dev.orrery.sim.engine.RunEnd;
 import java.util.ArrayList;
@@ -69,9 +68,9 @@ public record JudgedRun(
         if (played.kind() instanceof WorkloadRun run) {
             return new WorkloadJudge(played, run, rerun);
         }
-        return played.kind() instanceof ServiceRun run
-                ? new ServiceJudge(played.setup(), run.course(), rerun)
-                : new ScriptJudge(((ScriptRun) played.kind()).stage());
+        return played.kind() instanceof ScriptRun run
+                ? new ScriptJudge(run.stage())
+                : new ServiceJudge(played.setup(), played.kind().course().orElseThrow(), rerun);
     }
 
     /** Returns whether a check failed. */

@@ -8,7 +8,7 @@ import java.util.List;
 
 /** A second run with the same seed, for a verdict or a warning that needs one. It is cancelled with the first run. */
 public interface Rerun {
-    /** What the second run found. */
+    /** The result of the second run, and the exits of its programs. */
     record Result(RunResult result, List<ProcessExit> exits) {}
 
     /** Runs a changed scenario without a report, and interrupts it after a number of events. */

@@ -7,13 +7,12 @@ import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.play.RunSetup;
 import dev.orrery.scenarios.run.play.ServiceCourse;
-import dev.orrery.scenarios.run.play.ServiceRun;
 import dev.orrery.scenarios.run.play.TestHistory;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.List;
 import java.util.Map;
 
-/** The verdict on a {@link ServiceRun}. */
+/** The verdict on a run with services. */
 record ServiceJudge(RunSetup setup, ServiceCourse run, Rerun rerun) implements Judge {
     @Override
     public List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {

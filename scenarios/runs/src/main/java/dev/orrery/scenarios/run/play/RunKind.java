@@ -25,6 +25,11 @@ public interface RunKind {
         return Optional.empty();
     }
 
+    /** Returns how far the test of services got; empty in a run without services. */
+    default Optional<ServiceCourse> course() {
+        return Optional.empty();
+    }
+
     /** Returns whether an operation waits by design. */
     default boolean isLongPoll(String operation) {
         return false;

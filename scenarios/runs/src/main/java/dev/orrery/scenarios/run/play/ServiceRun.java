@@ -31,7 +31,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The phases of a run with services: start them, run the test during the faults, heal, wait for the recovery, and verify. Times are in nanoseconds. */
-public final class ServiceRun implements RunKind, Observer {
+final class ServiceRun implements RunKind, Observer {
     /** The interval at which the run looks at its programs. */
     private static final long POLL_NANOS = 100_000_000;
 
@@ -127,9 +127,10 @@ public final class ServiceRun implements RunKind, Observer {
         return Math.max(0, readyAt);
     }
 
-    /** Returns how far the run got. */
-    public ServiceCourse course() {
-        return new ServiceCourse(failure, readyAt, ranUntil, hasTestPassed, isComplete, lateExits, takenRoles, history);
+    @Override
+    public Optional<ServiceCourse> course() {
+        return Optional.of(new ServiceCourse(
+                failure, readyAt, ranUntil, hasTestPassed, isComplete, lateExits, takenRoles, history));
     }
 
     private boolean startServices() {
