@@ -740,6 +740,14 @@
       </properties>
     </profile>
 
+    <!-- `mvn -Pplatform verify` adds only those slow tests whose result can depend on the operating system. -->
+    <profile>
+      <id>platform</id>
+      <properties>
+        <orrery.tests>!(slow | long) | platform</orrery.tests>
+      </properties>
+    </profile>
+
     <!-- A test that you select with -Dtest runs even if it is slow. -->
     <profile>
       <id>selected-tests</id>

@@ -25,7 +25,6 @@ final class InsightTest {
     @Test
     @Tag("long")
     @Tag("reports")
-    @Tag("sample")
     void pageShowsWhenTheFailureBecameInevitable() throws Exception {
         Files.writeString(folder.resolve("explanation.json"), """
                 {"likelihood":{"tries":20,"horizon":9,"points":[{"event":0,"t":0,"failing":5},
@@ -41,6 +40,7 @@ final class InsightTest {
     }
 
     @Test
+    @Tag("slow")
     void pageShowsTheSizeOfTheShrunkRun() throws Exception {
         Files.writeString(folder.resolve("shrunk.json"), """
                 {"runs":51,"before":{"virtualNanos":9,"events":21792,"servers":5},

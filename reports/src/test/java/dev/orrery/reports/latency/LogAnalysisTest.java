@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -351,6 +352,7 @@ final class LogAnalysisTest {
     }
 
     @Test
+    @Tag("slow")
     void endlessDistinctNamesStayCountedOnASmallPage() throws IOException {
         LogAnalysis log = analysis(12_000, i -> "1,500,<script>" + i + ",s" + i);
         String page = LogPage.html(LogReport.of(log), "");

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Logs of ten minutes from four queueing servers, with ramps, bursts and three unequal endpoints. */
-@Tag("slow")
+@Tag("long")
+@Tag("reports")
 final class QueueingLogsTest {
     private static final int SECONDS = 600;
     private static final int LOGS = 200;

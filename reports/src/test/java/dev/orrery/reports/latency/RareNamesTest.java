@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ final class RareNamesTest {
     }
 
     @Test
+    @Tag("slow")
     void moreNamesThanTheTableHoldsAreJoinedWithSeed1() throws IOException {
         assertEquals(Map.of("/blog/{name}", 210_050L), endpoints(210_000, 1));
     }

@@ -73,6 +73,7 @@ final class SeedsTest {
     }
 
     @Test
+    @Tag("slow")
     void aHuntFailsIfNoVariationTestsAnything() {
         assertTrue(Launched.run(StoreTrials.class, "huntWithoutAnyResponse")
                 .failure()

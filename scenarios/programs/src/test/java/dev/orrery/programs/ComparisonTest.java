@@ -82,7 +82,6 @@ final class ComparisonTest {
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    @Tag("sample")
     List<DynamicTest> someProgramsPrintInASimulationWhatTheyPrintOnTheJdk() throws Exception {
         List<String> names = List.copyOf(read(FOLDER.resolve("jdk25.txt")).keySet());
         return compare(

@@ -12,7 +12,6 @@ final class CorrectProgramsTest {
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    @Tag("sample")
     List<DynamicTest> huntsWithFewSeeds() throws Exception {
         return ProgramsTest.run(CorrectProgramTrials.class, /* minutes= */ 5);
     }
@@ -27,7 +26,6 @@ final class CorrectProgramsTest {
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    @Tag("sample")
     List<DynamicTest> trialsOfClients() throws Exception {
         return ProgramsTest.run(ClientTrials.class, /* minutes= */ 5);
     }

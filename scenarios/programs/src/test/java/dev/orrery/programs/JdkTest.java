@@ -11,7 +11,6 @@ import org.junit.jupiter.api.TestFactory;
 /** Runs {@link JdkTrials}, {@link ClassPathTrials} and {@link ReuseTrials} on a later JDK with the agent. */
 @Tag("long")
 @Tag("programs")
-@Tag("sample")
 final class JdkTest {
     @TestFactory
     List<DynamicTest> nativeCallsAndInitializersOnALaterJdk() throws Exception {

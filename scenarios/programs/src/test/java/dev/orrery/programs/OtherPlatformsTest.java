@@ -10,11 +10,14 @@ import dev.orrery.sim.system.Linux;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a JVM on macOS or Windows starts with the agent, and skips the tests that need Linux. */
+@Tag("slow")
+@Tag("platform")
 final class OtherPlatformsTest {
     /** A user's tests. */
     static final class Trials {

@@ -68,7 +68,6 @@ final class ProgramsTest {
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    @Tag("sample")
     List<DynamicTest> trialsOfProgramsOnALaterJdk() throws Exception {
         return run(ProgramTrials.class, /* minutes= */ 5);
     }
@@ -76,12 +75,13 @@ final class ProgramsTest {
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    @Tag("sample")
     List<DynamicTest> verdictsOfProgramsOnALaterJdk() throws Exception {
         return run(VerdictTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
+    @Tag("slow")
+    @Tag("platform")
     List<DynamicTest> imperativeTestsOnALaterJdk() throws Exception {
         return run(SimTrials.class, /* minutes= */ 5);
     }
@@ -89,7 +89,6 @@ final class ProgramsTest {
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    @Tag("sample")
     List<DynamicTest> failuresOfImperativeTestsOnALaterJdk() throws Exception {
         return run(SimVerdictTrials.class, /* minutes= */ 5);
     }

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("release")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the commands are for a POSIX shell")
-@Tag("sample")
 final class ArchiveTest {
     @TempDir
     private Path folder = Path.of("");

@@ -94,7 +94,6 @@ final class ChallengesTest {
     }
 
     @Test
-    @Tag("sample")
     void nativeGoSolutionRepeatsItself() throws IOException, InterruptedException {
         assertPasses(
                 "g-counter", buildSolutions(Map.of()), "--time-limit 4 --rate 100 --seed 1 --paranoid -- g-counter");

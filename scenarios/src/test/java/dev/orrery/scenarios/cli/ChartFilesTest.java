@@ -65,7 +65,6 @@ final class ChartFilesTest {
     @Test
     @Tag("long")
     @Tag("reports")
-    @Tag("sample")
     void chartsOfARingMatchTheResult() throws IOException {
         Path run = run("ring-churn", "--set", "workload.rate=20/s", "--charts");
 
@@ -109,7 +108,6 @@ final class ChartFilesTest {
     @Test
     @Tag("long")
     @Tag("reports")
-    @Tag("sample")
     void runWithChartsWritesTheSameFilesAsReport() throws IOException {
         Path run = run("locks/textbook", "--charts");
         Path first = Files.move(run.resolve("charts"), folder.resolve("first"));

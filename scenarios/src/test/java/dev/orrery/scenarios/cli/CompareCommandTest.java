@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ final class CompareCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void sameSeedsGiveTheSameDocumentOnAnyNumberOfThreads() {
         String[] options = {"--set", "network.latency=2ms", "--json", "--jobs", "1"};
         String document = compare(options).out();
@@ -133,6 +135,7 @@ final class CompareCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void pageDrawsMeasuresOverTheVariedValue() throws IOException {
         compare("--set", "network.latency=2ms,3ms", "-q");
         String page = Files.readString(
@@ -141,6 +144,7 @@ final class CompareCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void valuesOfSeveralOptionsAreCombined() {
         Outcome outcome = compare("--set", "system.nodes=1,3", "--set", "network.latency=2ms,3ms", "--json");
         assertEquals(
@@ -220,6 +224,7 @@ final class CompareCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void limitedMetricsStayOutOfTheChartsBySeed() throws IOException {
         assertEquals(
                 chartsBySeed(""),
@@ -242,6 +247,7 @@ final class CompareCommandTest {
 
     @ParameterizedTest
     @CsvSource({"0s, true", "400ms, false"})
+    @Tag("slow")
     void firstElectionIsNotedIfItCounts(String warmUp, boolean isNoted) {
         assertEquals(
                 isNoted,

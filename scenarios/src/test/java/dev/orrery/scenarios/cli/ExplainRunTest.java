@@ -9,6 +9,7 @@ import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ final class ExplainRunTest {
     }
 
     @Test
+    @Tag("slow")
     void lateWriteIsAmongTheCausesOfALostUpdate() throws IOException {
         Path file = folder.resolve("late-write.yaml");
         Files.writeString(file, """

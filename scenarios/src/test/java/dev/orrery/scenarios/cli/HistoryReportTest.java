@@ -57,7 +57,6 @@ final class HistoryReportTest {
             })
     @Tag("long")
     @Tag("reports")
-    @Tag("sample")
     void givenUnitAppliesAndTimeStartsWithTheHistory(String lines, String unit) throws IOException {
         Outcome outcome = report(lines, "--time-unit", unit);
 

@@ -225,6 +225,8 @@ final class MaelstromCommandTest {
 
     /** Each request waits for a sleeping thread, a timeout and a service, which the partition must not cut off. */
     @Test
+    @Tag("slow")
+    @Tag("platform")
     void threadsOfAScriptWaitInVirtualTimeAndRepeatThemselves() throws IOException {
         usePython("""
                 #!/usr/bin/python3

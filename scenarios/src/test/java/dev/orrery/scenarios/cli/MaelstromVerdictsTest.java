@@ -76,7 +76,6 @@ final class MaelstromVerdictsTest {
             """)
     @Tag("long")
     @Tag("maelstrom")
-    @Tag("sample")
     void nodeGetsItsVerdict(String options, String mode, int exitCode, String text) {
         Outcome outcome = maelstrom(options + (exitCode == 0 ? " -v" : ""), mode);
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests of a report on machines that lack something for drawing text. Java starts its font system once, so each test is a process. */
 @Tag("long")
 @Tag("reports")
-@Tag("sample")
 final class MissingFontsTest {
     @TempDir
     private Path directory = Path.of("");

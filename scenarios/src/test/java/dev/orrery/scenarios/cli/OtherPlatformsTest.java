@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -74,6 +75,8 @@ final class OtherPlatformsTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("platform")
     void runReplaysAfterACheckoutWithWindowsLineEnds() throws IOException {
         orrery("run raft-steady --seed 1 --trace --out ~/out");
         for (String name : List.of("trace.jsonl", "history.edn", "result.json", "scenario.yaml")) {

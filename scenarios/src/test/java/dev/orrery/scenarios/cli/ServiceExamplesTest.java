@@ -25,7 +25,6 @@ final class ServiceExamplesTest extends ServiceRuns {
     private static final Path CLUSTERS = ProjectFiles.root().resolve("examples/clusters");
 
     @Test
-    @Tag("sample")
     void etcdLockLosesUpdatesUnlessWritesAreFenced() throws Exception {
         require("etcd");
 
@@ -62,7 +61,6 @@ final class ServiceExamplesTest extends ServiceRuns {
     }
 
     @Test
-    @Tag("sample")
     void templateHasTheSameHelperAndPasses() throws Exception {
         require("redis-server", "redis-cli", "python3");
         String template = Files.readString(ProjectFiles.root().resolve("scenarios/library/real/history.yaml"));

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs that start, fail to start or never wait. Each run has the seed 1. */
-@Tag("slow")
+@Tag("long")
+@Tag("servers")
 final class ServiceProgramsTest extends ServiceRuns {
     private static final String IDLE = "idle: {command: sleep 999}";
 

@@ -33,6 +33,8 @@ final class StandardOutputTest {
     }
 
     @Test
+    @Tag("slow")
+    @Tag("platform")
     void jsonSurvivesTheCodePageAndAUsersPrintln() throws Exception {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         Files.writeString(services.resolve(CheckProvider.class.getName()), Noisy.class.getName());

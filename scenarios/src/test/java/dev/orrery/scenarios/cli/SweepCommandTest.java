@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
@@ -161,6 +162,7 @@ final class SweepCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void huntFindsABugThatTheScenarioNeverShows() throws IOException {
         write("""
                 name: quiet
@@ -248,6 +250,7 @@ final class SweepCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void mergedPartsEqualTheWholeSweep() throws IOException {
         sweep("--seeds", "20");
         String whole = Files.readString(summary());

@@ -58,6 +58,7 @@ final class DocumentedNamesTest {
 
     @Test
     @Tag("long")
+    @Tag("promises")
     void jsonPageHasTheReleasedAndTheCurrentFields(@TempDir Path directory) throws IOException {
         Map<String, Set<String>> documents = new TreeMap<>();
         for (Map.Entry<String, Set<String>> command : releasedFields().entrySet()) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * also read columns by position.
  */
 @Tag("long")
+@Tag("promises")
 final class OfferedCsvTest {
     static Stream<Arguments> commands() throws IOException {
         return OfferedFieldsTest.read("offered-csv.txt", "v1-b2e9c141");

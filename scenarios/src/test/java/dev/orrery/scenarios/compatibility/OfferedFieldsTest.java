@@ -26,6 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
  * show the new fields, because the earlier lists cover the rest.
  */
 @Tag("long")
+@Tag("promises")
 final class OfferedFieldsTest {
     static Stream<Arguments> commands() throws IOException {
         return Stream.of(

@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
  * those versions; it only grows.
  */
 @Tag("long")
+@Tag("promises")
 final class OfferedWordsTest {
     @Test
     void commandsOptionsExitCodesAndKeysOfAllReleasesExist() throws IOException {

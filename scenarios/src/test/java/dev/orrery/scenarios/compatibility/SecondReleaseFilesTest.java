@@ -29,6 +29,7 @@ final class SecondReleaseFilesTest {
         "broken-commits-shrunk/0x0, n2 committed n1#282246"
     })
     @Tag("long")
+    @Tag("promises")
     void reportIsCreatedForARun(String run, String shown) throws IOException {
         files.succeeds("report", "runs/" + run);
         files.assertCompleteReport("runs/" + run, shown);

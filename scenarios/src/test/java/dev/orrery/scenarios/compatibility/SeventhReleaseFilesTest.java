@@ -110,6 +110,7 @@ final class SeventhReleaseFilesTest extends StoredFilesContract {
     @ParameterizedTest
     @CsvSource({"bug, #step=18\"", "degraded, hit-rate", "own-metric, pages.max", "plugin, least-latency"})
     @Tag("long")
+    @Tag("promises")
     void reportShowsWhatTheReleaseAdded(String run, String shown) throws IOException {
         files.succeeds("report", "runs/" + run + "/0x1");
         files.assertCompleteReport("runs/" + run + "/0x1", shown);

@@ -62,6 +62,7 @@ final class SixthReleaseFilesTest extends StoredFilesContract {
 
     @Test
     @Tag("long")
+    @Tag("promises")
     void reportIsCreatedForAnExplainedOutage() throws IOException {
         files.succeeds("report", "runs/outage/0x1");
         files.assertCompleteReport("runs/outage/0x1", "unavailable");

@@ -26,6 +26,7 @@ abstract class StoredFilesContract {
     @ParameterizedTest
     @CsvSource({"measured, linearizable", "bug, leader-completeness", "replicas, replicas-durable"})
     @Tag("long")
+    @Tag("promises")
     void reportIsCreatedForARun(String run, String shown) throws IOException {
         files.succeeds("report", "runs/" + run + "/0x1");
         files.assertCompleteReport("runs/" + run + "/0x1", shown);

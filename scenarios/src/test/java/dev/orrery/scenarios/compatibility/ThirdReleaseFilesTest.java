@@ -38,6 +38,7 @@ final class ThirdReleaseFilesTest {
         "maelstrom-broadcast, broadcast"
     })
     @Tag("long")
+    @Tag("promises")
     void reportIsCreatedForARun(String run, String shown) throws IOException {
         files.succeeds("report", "runs/" + run + "/0x1");
         files.assertCompleteReport("runs/" + run + "/0x1", shown);

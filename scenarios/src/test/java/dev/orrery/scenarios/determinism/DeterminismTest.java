@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag(GoldenFile.TAG)
 @Tag("seeds")
+@Tag("promises")
 final class DeterminismTest {
     /** Runs that are repeated once more are those of one of this number of scenarios. */
     private static final int ONE_IN = 11;
@@ -66,6 +67,7 @@ final class DeterminismTest {
 
     /** Runs some scenarios in reverse order, as the other processes do with all. */
     @Test
+    @Tag("slow")
     void earlierRunsInTheSameProcessDoNotChangeARun() {
         List<String> some = some(Library.names());
         assertEquals(of(some, expected), Fingerprints.of(some, true));

@@ -27,7 +27,6 @@ import tools.jackson.databind.json.JsonMapper;
 /** Sends requests through a real nginx, and gives its configuration and its access log to {@code balance}. */
 @Tag("long")
 @Tag("reports")
-@Tag("sample")
 final class BalanceWithNginxTest {
     private static final long SEED = 1;
     private static final int REQUESTS = 1_000;

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Predictions against measurements behind nginx 1.22.1 and HAProxy 2.6.12, and against an independent simulator. */
-@Tag("slow")
+@Tag("long")
+@Tag("reports")
 final class PredictionAccuracyTest {
     private static final Path MEASURED = Path.of("src/test/resources/dev/orrery/scenarios/nodes/measured");
     private static final List<String> CONDITIONS = List.of("baseline", "slow server", "dead server", "extra server");

@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("long")
 @Tag("reports")
-@Tag("sample")
 final class RealBalancersTest {
     private static final int KEYS = 1000;
     private static final boolean RECORD = Boolean.getBoolean("orrery.record");

@@ -38,6 +38,8 @@ final class JarIT {
 
     /** A class is verified before its methods are listed. Many of these are written by the build, and no command needs them all. */
     @Test
+    @Tag("slow")
+    @Tag("platform")
     void linkedClassesAreValid() throws Exception {
         URL[] path = {ProjectFiles.jar().toUri().toURL()};
         try (JarFile jar = new JarFile(ProjectFiles.jar().toFile());

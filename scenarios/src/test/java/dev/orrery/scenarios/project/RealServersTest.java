@@ -86,7 +86,6 @@ final class RealServersTest {
     }
 
     @Test
-    @Tag("sample")
     void lockOnEtcdExcludesUnderALeaderCrash() throws Exception {
         Files.writeString(directory.resolve("lock.yaml"), """
                 name: lock

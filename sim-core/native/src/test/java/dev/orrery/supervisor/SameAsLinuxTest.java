@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Failures of real servers. Each script runs with seed 0 under the supervisor, and as ordinary processes on loopback, with the same outcome. */
 @Tag("long")
 @Tag("servers")
-@Tag("sample")
 final class SameAsLinuxTest {
     private static final String REDIS = """
             serve() { port=$1; shift; mkdir -p $port; redis-server "$@" --bind 127.0.0.1 --port $port --dir $port --save '' > /dev/null & }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SkewTest {
 
     @Test
+    @Tag("slow")
     void noPlacementIsBelowTheFloor() throws Exception {
         for (int seed = 0; seed < 200; seed++) {
             Random random = new Random(seed);

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every command agrees with {@code run}. Each seed selects a scenario and a group of properties. To search further, use {@code -Dscenarios=1000..1999}. */
 @Tag("seeds")
+@Tag("slow")
 final class GeneratedCommandsTest {
     static LongStream seeds() {
         SeedRange range = SeedRange.parse(
@@ -37,7 +38,6 @@ final class GeneratedCommandsTest {
 
     /** Generated scenarios may all pass, and then nothing would be shrunk. */
     @Test
-    @Tag("slow")
     void knownFailureSatisfiesThePropertiesOfAShrunkCase(@TempDir Path directory) throws IOException {
         List<Executable> properties = ShrinkProperties.all(new Workspace(directory, """
                 name: stale

@@ -27,7 +27,6 @@ import tools.jackson.databind.json.JsonMapper;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("long")
 @Tag("browser")
-@Tag("sample")
 class PageTest {
     /** In this scenario n2 leads from 0.77 s on. */
     private static final String SCENARIO = """

@@ -13,7 +13,6 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "dev.orrery.play", importOptions = ImportOption.DoNotIncludeTests.class)
 @ArchTag("long")
 @ArchTag("browser")
-@ArchTag("sample")
 final class PlayArchitectureTest {
 
     @ArchTest

@@ -70,7 +70,6 @@ final class JdkDoorsTest {
     @Test
     @Tag("long")
     @Tag("programs")
-    @Tag("sample")
     void eachWayFromTheJdkToTheMachineIsAnsweredRefusedOrHarmless() throws Exception {
         Set<String> harmless = harmless();
         Set<String> unknown = new TreeSet<>();

@@ -193,6 +193,7 @@ final class RunExplainerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {170, 175, 180, 185, 190, 200})
+    @Tag("slow")
     void lateResponseIsNotShownForTheClientsNextRequest(int rate) {
         Subject overloaded = Brittle.read("""
                 name: late
@@ -256,6 +257,7 @@ final class RunExplainerTest {
                 "system: load-balancer, workload: {name: requests, rate: 150/s}, cpu: {service-time: 10ms} | kill: n1 | answered: '> 99%' | false"
             },
             quoteCharacter = '"')
+    @Tag("slow")
     void missedThresholdIsExplainedByItsLargestOutage(String system, String fault, String limit, boolean isTotal) {
         Explanation explanation =
                 explain("{name: a, duration: 14s, %s, faults: [{%s, at: 2s, for: 5s}], thresholds: {%s}}"

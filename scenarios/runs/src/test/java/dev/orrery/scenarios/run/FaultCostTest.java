@@ -46,6 +46,7 @@ final class FaultCostTest {
 
     @ParameterizedTest
     @MethodSource("faults")
+    @Tag("slow")
     void harmlessLongFaultChangesNoOtherRow(String system, String fault) {
         assertSameCost(
                 rows(system, 40, "{%s, at: 4s, for: 2s}".formatted(fault)),
@@ -54,6 +55,7 @@ final class FaultCostTest {
 
     @ParameterizedTest
     @MethodSource("faults")
+    @Tag("slow")
     void repetitionCostsAsMuchAsTheFirstFault(String system, String fault) {
         assertSameCost(
                 rows(system, 40, "{%s, at: 2s, for: 2s}".formatted(fault)),
@@ -62,6 +64,7 @@ final class FaultCostTest {
 
     @ParameterizedTest
     @MethodSource("faults")
+    @Tag("slow")
     void rateChangesAnOutageByAtMostTheGapBetweenRequests(String system, String fault) {
         String once = "{%s, at: 2s, for: 2s}".formatted(fault);
 

@@ -108,6 +108,7 @@ final class PartialOutagesTest {
     @CsvSource(
             delimiter = '|',
             value = {"n1, n2 | ", "n1, n2, n3 | ", "n1, n2, n3, n4 | ", "n1 | r: 3, w: 3"})
+    @Tag("slow")
     void keySpaceWithoutAQuorumPredictsTheFailures(String stopped, String options) {
         Outage outage = partial(RING.formatted(options == null ? "" : options, 100)
                 + "faults: [{stop: [%s], at: 2s, for: 12s}]".formatted(stopped));

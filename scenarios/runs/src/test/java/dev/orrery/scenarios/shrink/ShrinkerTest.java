@@ -154,6 +154,7 @@ final class ShrinkerTest {
     }
 
     @Test
+    @Tag("slow")
     void failureThatDependsOnManyRandomChoicesIsSearchedWithOtherSeeds() throws IOException {
         ShrinkResult shrunk = shrink(bug("bugs/raft-vote-not-synced"), new Seed(1));
         assertTrue(shrunk.before().faults() > 3, () -> "before: " + shrunk.before());

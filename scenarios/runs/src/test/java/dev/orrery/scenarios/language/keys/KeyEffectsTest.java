@@ -10,6 +10,7 @@ import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.Shape;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,7 @@ final class KeyEffectsTest {
     }
 
     @Test
+    @Tag("slow")
     void keysOfServicesHaveAnEffectAndReadBack() {
         for (Shape<?> shape : KeyTable.serviceShapes()) {
             for (Key<?, ?> key : KeyTable.keys(shape)) {

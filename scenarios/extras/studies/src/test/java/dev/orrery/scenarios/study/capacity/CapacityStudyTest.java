@@ -72,7 +72,6 @@ class CapacityStudyTest {
     @Test
     @Tag("long")
     @Tag("reports")
-    @Tag("sample")
     void oneServerTakesTheLoadThatTheoryPredicts() {
         Study result = Studies.run(
                 study, 1, Map.of("scenario", "load/one-server", "p99", "10ms", "duration", "4s", "seeds", "1"));
@@ -109,7 +108,6 @@ class CapacityStudyTest {
     @Test
     @Tag("long")
     @Tag("reports")
-    @Tag("sample")
     void plainRunKeepsTheLatencyBelowTheAnswerAndNotAboveIt() throws IOException {
         double rate = rate(measure(CLUSTER, 1, Map.of()));
         assertTrue(latency(Math.round(0.9 * rate)) <= LIMIT);
