@@ -46,10 +46,29 @@ jobs:
           name: test-reports-${{ matrix.os }}-${{ matrix.java }}
           path: '**/target/*-reports'
 
-  # The default checks for each change, and all checks every night or on request.
-  checks:
+  # The arguments of .ci/run for each job: none for a change, and one part for each job every night or on request.
+  parts:
     runs-on: ubuntu-latest
-    timeout-minutes: 300
+    outputs:
+      list: ${{ steps.list.outputs.list }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: |
+          case $GITHUB_EVENT_NAME in
+            schedule | workflow_dispatch) echo "list=$(.ci/run list | jq -Rc 'split(" ")')" ;;
+            *) echo 'list=[""]' ;;
+          esac >> "$GITHUB_OUTPUT"
+
+  checks:
+    needs: parts
+    name: ${{ matrix.part || 'checks' }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.list) }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
     # The checked-in binaries and the measured servers are Debian 12's. Namespaces and the minimal root file system need privileges.
     container:
       image: debian:12
@@ -76,9 +95,9 @@ jobs:
       - run: |
           export HOME=~root
           git config --global --add safe.directory "$PWD"
-          .ci/run ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'full' || '' }}
+          .ci/run ${{ matrix.part }}
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-reports
+          name: test-reports-${{ matrix.part || 'checks' }}
           path: '**/target/*-reports'
