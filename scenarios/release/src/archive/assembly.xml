@@ -56,7 +56,7 @@
         <include>sim-core/src/test/java/dev/orrery/sim/ReadmeTourTest.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/language/keys/ScenarioReader.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/Runs.java</include>
-        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/observe/NoteRecorder.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/observe/ReportKeeper.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/play/WorkloadRun.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/measure/MeasuredRun.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/judge/JudgedRun.java</include>

@@ -27,6 +27,7 @@ class BrowserSubsetTest {
         loader.names.retainAll(List.of(
                 "WorkloadRun",
                 "ServiceRun",
+                "ServiceJudge",
                 "ServiceVerdicts",
                 "ServiceWarnings",
                 "ProgramFailures",

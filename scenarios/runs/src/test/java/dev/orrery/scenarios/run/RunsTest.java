@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.ClockSpec;
 import dev.orrery.scenarios.Measure;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
@@ -32,6 +33,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -282,6 +284,18 @@ final class RunsTest {
                 BigDecimal.valueOf(limit),
                 limit + "ns",
                 Threshold.Part.WHOLE);
+    }
+
+    /** Version 0.5.0 released these two signatures. */
+    @Test
+    void releasedMetricsCountTheRequestsAndEventsOfSeed1() {
+        NoteCounter notes = new NoteCounter();
+        FinishedRun run = Runs.run(notebooks.subject(), new Seed(1), RunOptions.DEFAULT.observer(notes));
+        RequestMetrics requests = run.requests();
+        RunMetrics metrics = run.metrics(notes);
+
+        assertEquals(run.result().requests().counts(), requests.ledger().counts());
+        assertEquals(Optional.of(BigDecimal.ONE), metrics.value(Metric.ofEvent("opened")));
     }
 
     private RunResult run(long seed) {

@@ -41,6 +41,8 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
                 && !judged.notGuaranteed().isEmpty()) {
             warnings.add(SettingWarnings.staleReads(measured.played().setup().scenario()));
         }
+        warnings.addAll(FaultWarnings.ofSteps(
+                measured.figures().plan().steps(), measured.played().setup().faults()));
         return new Advice(warnings, programNotice(judged));
     }
 

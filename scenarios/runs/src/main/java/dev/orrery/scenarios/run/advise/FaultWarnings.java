@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run.advise;
 
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.result.ExecutedPlan.Step;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.run.measure.FaultReport;
 import dev.orrery.scenarios.run.play.RunSetup;
@@ -50,6 +51,22 @@ final class FaultWarnings {
             }
         }
         return warnings;
+    }
+
+    /** Returns a warning for each of these executed faults that had no effect. */
+    static List<FaultWarning> ofSteps(List<Step> steps, FaultInjector faults) {
+        if (steps.isEmpty()) {
+            return List.of();
+        }
+        Map<String, String> reasons = faults.withoutEffect();
+        List<FaultWarning> idle = new ArrayList<>();
+        for (Step step : steps) {
+            String reason = reasons.get(step.id());
+            if (reason != null) {
+                idle.add(new FaultWarning(step.id(), step.kind(), true, reason));
+            }
+        }
+        return idle;
     }
 
     /** Returns a warning if no random fault had an effect. */

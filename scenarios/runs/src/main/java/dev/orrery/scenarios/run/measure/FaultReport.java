@@ -5,7 +5,6 @@ import dev.orrery.scenarios.language.Suggestion;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
-import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.fault.ExecutedFault;
@@ -21,7 +20,6 @@ import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the faults that were executed in a run. */
@@ -36,15 +34,7 @@ public final class FaultReport {
         List<String> never = new ArrayList<>(faults.neverFired());
         List<String> kinds = messageKinds(simulation);
         simulation.unsentDeliveries().forEach(unsent -> never.add(neverSent(unsent, kinds)));
-        Map<String, String> reasons = faults.withoutEffect();
-        List<FaultWarning> idle = new ArrayList<>();
-        for (Step step : steps) {
-            String reason = reasons.get(step.id());
-            if (reason != null) {
-                idle.add(new FaultWarning(step.id(), step.kind(), true, reason));
-            }
-        }
-        return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack(), idle);
+        return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack());
     }
 
     /** Returns the types of the messages that were sent. */

@@ -32,7 +32,7 @@ public final class TestHistory {
     /** The margin for timestamps that are rounded to seconds. */
     private static final long ROUNDING = 1_000_000_000;
 
-    /** What a test must do, so that its operations can be related to the faults. */
+    /** The advice for a test whose operations cannot be related to the faults. */
     public static final String RECORD_TIMES =
             "record each operation's start and end by the wall clock, as times since 1970 with at least milliseconds";
 
