@@ -35,7 +35,6 @@ final class ServiceExamplesTest extends ServiceRuns {
     @CsvSource(textBlock = """
             valkey,     0, eventual,     lost-value, test.environment.WAIT=1,                       valkey-server redis
             sentinel,   0, eventual,     lost-value, test.environment.WAIT=2,                       redis-server redis
-            consul,     0, linearizable, stale-read, test.environment.MODE=consistent,              consul
             nats,       0, eventual,     lost-value, faults.0.kill.disk=keep,                       nats-server
             zookeeper,  0, linearizable, lost-value, services.zk.environment.FORCE_SYNC=yes,        zookeeper.jar kazoo
             etcd-reads, 1, linearizable, stale-read, test.environment.READS=linearizable,           etcd
@@ -48,16 +47,21 @@ final class ServiceExamplesTest extends ServiceRuns {
         assertPair(name, seed, new Signature(check, shape), setting);
     }
 
-    /** Searches for the seed, because Kafka's runs depend on the path of the checkout. */
-    @Test
-    void kafkaLosesRecordsUnlessAllReplicasAcknowledge() throws Exception {
-        require("target/dependency", "kafka");
-        String scenario = CLUSTERS.resolve("kafka.yaml").toString();
+    /** Searches for the seed, because the runs of these servers depend on the path of the checkout. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            consul, linearizable, stale-read, test.environment.MODE=consistent, consul
+            kafka,  eventual,     lost-value, test.environment.ACKS=all,        target/dependency kafka
+            """)
+    void settingDecidesWhetherTheFirstFailingSeedFails(
+            String name, String check, String shape, String setting, String needs) throws Exception {
+        require(needs.split(" "));
+        String scenario = CLUSTERS.resolve(name + ".yaml").toString();
 
         String output = orrery(1, "sweep", scenario, "--seeds=20", "--fail-fast", "--jobs=1", "--out", file("sweep"));
         int seed = Integer.decode(output.replaceFirst("(?s).* smallest (0x\\w+).*", "$1"));
 
-        assertPair("kafka", seed, new Signature("eventual", "lost-value"), "test.environment.ACKS=all");
+        assertPair(name, seed, new Signature(check, shape), setting);
     }
 
     @Test
