@@ -67,10 +67,10 @@ public record JudgedRun(
     private static Judge judgeOf(PlayedRun played, Rerun rerun) {
         if (played.kind() instanceof WorkloadRun run) {
             return new WorkloadJudge(played, run, rerun);
+        } else if (played.kind() instanceof ScriptRun run) {
+            return new ScriptJudge(run.stage());
         }
-        return played.kind() instanceof ScriptRun run
-                ? new ScriptJudge(run.stage())
-                : new ServiceJudge(played.setup(), played.kind().course().orElseThrow(), rerun);
+        return new ServiceJudge(played.setup(), played.kind().course().orElseThrow(), rerun);
     }
 
     /** Returns whether a check failed. */
