@@ -50,7 +50,11 @@ public record TransactionAnalysis(
     /** Finds all anomalies of a history, with a budget for the search for an order of versions. */
     static TransactionAnalysis of(TransactionModel model, History history, SearchLimits limits)
             throws MalformedTransaction {
-        Findings findings = model.findAnomalies(history, limits);
+        return of(model, history, model.findAnomalies(history, limits));
+    }
+
+    /** Summarises the anomalies that were found in a history. */
+    static TransactionAnalysis of(TransactionModel model, History history, Findings findings) {
         Ordering strongest = model.strongestOrdering();
         return new TransactionAnalysis(
                 findings.examples(),

@@ -7,9 +7,9 @@ import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.SearchBudget;
-import dev.orrery.sim.check.transaction.dependency.CycleName;
 import dev.orrery.sim.check.transaction.dependency.SearchLimits;
 import dev.orrery.sim.check.transaction.inference.Finding;
+import dev.orrery.sim.check.transaction.inference.Findings;
 import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
 import dev.orrery.sim.check.transaction.isolation.Ordering;
@@ -86,10 +86,9 @@ public final class TransactionCheck implements HistoryCheck {
     CheckResult checkKnownReads(History history) {
         TransactionModel checkedModel = model == null ? TransactionModel.of(history) : model;
         try {
-            CheckResult result = check(
-                    history,
-                    TransactionAnalysis.of(
-                            checkedModel, history, new SearchLimits(level, budget.steps(), budget.bytes())));
+            Findings findings =
+                    checkedModel.findAnomalies(history, new SearchLimits(level, budget.steps(), budget.bytes()));
+            CheckResult result = check(history, TransactionAnalysis.of(checkedModel, history, findings), findings);
             return result.outcome() == CheckResult.Outcome.PASS ? exercised(result, checkedModel, history) : result;
         } catch (MalformedTransaction malformed) {
             return CheckResult.inconclusive(
@@ -102,10 +101,10 @@ public final class TransactionCheck implements HistoryCheck {
         return new TransactionWatch(this);
     }
 
-    private CheckResult check(History history, TransactionAnalysis analysis) {
+    private CheckResult check(History history, TransactionAnalysis analysis, Findings findings) {
         List<Finding> against = analysis.against(level);
         if (!against.isEmpty()) {
-            return violation(analysis, clearest(against));
+            return violation(analysis, findings, clearest(against));
         }
         int answered = history.count(Outcome.OK);
         if (answered == 0) {
@@ -177,11 +176,10 @@ public final class TransactionCheck implements HistoryCheck {
                         .orElse(worst);
     }
 
-    private CheckResult violation(TransactionAnalysis analysis, Finding worst) {
+    private CheckResult violation(TransactionAnalysis analysis, Findings findings, Finding worst) {
         return CheckResult.fail(
                 name(),
-                CycleName.withCode(worst.anomaly(), worst.message()) + "\nall anomalies: " + analysis.countsInWords()
-                        + "; " + strongest(analysis),
+                findings.titled(worst) + "\nall anomalies: " + analysis.countsInWords() + "; " + strongest(analysis),
                 worst.operations());
     }
 

@@ -6,8 +6,8 @@ import static dev.orrery.sim.check.transaction.HistoryBuilder.read;
 import static dev.orrery.sim.check.transaction.HistoryBuilder.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.orrery.sim.check.transaction.dependency.CycleName;
-import dev.orrery.sim.check.transaction.inference.Finding;
+import dev.orrery.sim.check.transaction.dependency.SearchLimits;
+import dev.orrery.sim.check.transaction.inference.Findings;
 import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.log.MalformedTransaction;
 import java.util.List;
@@ -120,12 +120,13 @@ final class CycleNameTest {
     private static void assertNamed(
             String expected, Anomaly anomaly, TransactionModel model, HistoryBuilder transactions) {
         try {
-            List<String> messages = TransactionAnalysis.of(model, transactions.history()).findings().stream()
+            Findings findings = model.findAnomalies(transactions.history(), SearchLimits.DEFAULT);
+            List<String> messages = findings.examples().stream()
                     .filter(finding -> finding.anomaly() == anomaly)
-                    .map(Finding::message)
+                    .map(findings::titled)
                     .toList();
             assertEquals(1, messages.size(), messages::toString);
-            String named = CycleName.withCode(anomaly, messages.get(0));
+            String named = messages.get(0);
             assertEquals(expected, named.substring(0, named.indexOf(" (" + anomaly.text() + "): ")));
         } catch (MalformedTransaction malformed) {
             throw new AssertionError(malformed);

@@ -1,10 +1,8 @@
 package dev.orrery.sim.check.transaction.dependency;
 
-import dev.orrery.sim.check.transaction.isolation.Anomaly;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,32 +19,17 @@ public enum CycleName {
     STALE_READ,
     LONG_FORK;
 
-    private String text() {
+    /** Returns the name in words, such as {@code write skew}. */
+    public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     /**
-     * Adds the name of an anomaly to a sentence: {@code write skew (G2-item): …}. The common name is the one that the sentence begins
-     * with, or else that of the anomaly.
-     */
-    public static String withCode(Anomaly anomaly, String sentence) {
-        return Stream.of(values())
-                .map(CycleName::text)
-                .filter(name -> sentence.startsWith(name + ": "))
-                .findFirst()
-                .map(name -> name + " (" + anomaly.text() + ")" + sentence.substring(name.length()))
-                .orElse((anomaly.commonName().isEmpty()
-                                ? anomaly.text()
-                                : anomaly.commonName() + " (" + anomaly.text() + ")")
-                        + ": " + sentence);
-    }
-
-    /**
-     * Starts a sentence about a cycle with its common name, if its shape has one.
+     * Returns the common name of a cycle; null if its shape has none.
      *
      * @param keyOf the key of a data dependency, by the evidence of its edge
      */
-    public static String withName(Cycle cycle, IntUnaryOperator keyOf, String sentence) {
+    public static @Nullable CycleName of(Cycle cycle, IntUnaryOperator keyOf) {
         boolean oneKey = cycle.steps().stream()
                         .mapToInt(Cycle.Step::evidence)
                         .map(keyOf)
@@ -55,38 +38,51 @@ public enum CycleName {
                 == 1;
         boolean oneWitness =
                 cycle.steps().stream().map(Cycle.Step::witness).distinct().count() == 1;
-        String shape = cycle.steps().stream().map(CycleName::letter).collect(Collectors.joining());
-        CycleName name = ofShape(shape, oneKey, oneWitness);
-        return name == null ? sentence : name.text() + ": " + sentence;
-    }
-
-    private static @Nullable CycleName ofShape(String shape, boolean oneKey, boolean oneWitness) {
-        return switch (shape) {
-            case "ww" -> DIRTY_WRITE;
+        List<Edge> edges = cycle.steps().stream().map(CycleName::edge).sorted().toList();
+        if (edges.size() == 4) {
+            boolean alternates =
+                    edge(cycle.steps().get(0)) == edge(cycle.steps().get(2));
+            return alternates && edges.equals(List.of(Edge.READ, Edge.READ, Edge.ANTI, Edge.ANTI)) ? LONG_FORK : null;
+        }
+        if (edges.size() != 2) {
+            return null;
+        }
+        Edge other = edges.get(1);
+        return switch (edges.get(0)) {
+            case ORDER -> other == Edge.ANTI || other == Edge.ANTI_BY_TIME ? STALE_READ : null;
+            case WRITE -> other == Edge.WRITE ? DIRTY_WRITE : other == Edge.ANTI && oneKey ? LOST_UPDATE : null;
             // One reader saw a value of each writer: the values were mixed either by the writes or by the reads.
-            case "WW" -> oneWitness ? DIRTY_WRITE_OR_READ_SKEW : null;
-            case "rr" -> CIRCULAR_INFORMATION_FLOW;
-            case "ra", "ar" -> oneKey ? null : READ_SKEW;
-            case "wa", "aw" -> oneKey ? LOST_UPDATE : null;
-            case "aa" -> oneKey ? LOST_UPDATE : WRITE_SKEW;
-            case "oa", "ao", "oA", "Ao" -> STALE_READ;
-            case "rara", "arar" -> LONG_FORK;
-            default -> null;
+            case WITNESSED_WRITE -> other == Edge.WITNESSED_WRITE && oneWitness ? DIRTY_WRITE_OR_READ_SKEW : null;
+            case READ ->
+                other == Edge.READ ? CIRCULAR_INFORMATION_FLOW : other == Edge.ANTI && !oneKey ? READ_SKEW : null;
+            case ANTI -> other != Edge.ANTI ? null : oneKey ? LOST_UPDATE : WRITE_SKEW;
+            case ANTI_BY_TIME, OTHER -> null;
         };
     }
 
-    /** Returns a letter for the kind of a dependency; a capital if only other transactions show the order of versions. */
-    private static String letter(Cycle.Step step) {
+    /** The kinds of dependency that the names distinguish. */
+    private enum Edge {
+        ORDER,
+        WRITE,
+        /** Only other transactions show the order of the two versions. */
+        WITNESSED_WRITE,
+        READ,
+        ANTI,
+        ANTI_BY_TIME,
+        OTHER
+    }
+
+    private static Edge edge(Cycle.Step step) {
         boolean isOnlyTried = step.witness() == Cycle.NONE;
         return switch (step.dependency()) {
-            case WW, WW_UNKNOWN -> "w";
-            case WR -> "r";
-            case RW -> "a";
-            case PROCESS, REAL_TIME -> "o";
-            case RW_BY_TIME -> "A";
-            case RW_FORCED -> isOnlyTried ? "?" : "a";
-            case WW_FORCED -> isOnlyTried ? "?" : "W";
-            case WW_BY_TIME, AUXILIARY -> "?";
+            case WW, WW_UNKNOWN -> Edge.WRITE;
+            case WR -> Edge.READ;
+            case RW -> Edge.ANTI;
+            case PROCESS, REAL_TIME -> Edge.ORDER;
+            case RW_BY_TIME -> Edge.ANTI_BY_TIME;
+            case RW_FORCED -> isOnlyTried ? Edge.OTHER : Edge.ANTI;
+            case WW_FORCED -> isOnlyTried ? Edge.OTHER : Edge.WITNESSED_WRITE;
+            case WW_BY_TIME, AUXILIARY -> Edge.OTHER;
         };
     }
 }

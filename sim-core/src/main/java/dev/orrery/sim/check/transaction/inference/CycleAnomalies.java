@@ -55,7 +55,7 @@ public final class CycleAnomalies {
 
     private void add(List<Cycle> found, Findings findings) {
         for (Cycle cycle : found) {
-            findings.add(cycle.anomaly(), () -> explain(cycle), operations(cycle));
+            findings.add(cycle.anomaly(), CycleName.of(cycle, log::keyOf), () -> explain(cycle), operations(cycle));
         }
     }
 
@@ -84,7 +84,7 @@ public final class CycleAnomalies {
                 lines.add("  " + introduce(name, step.from()));
             }
         }
-        lines.add(0, CycleName.withName(cycle, log::keyOf, summarize(cycle)));
+        lines.add(0, summarize(cycle));
         witnesses(cycle).filter(witness -> !names.containsKey(witness)).forEach(witness -> {
             String name = "T" + (names.size() + 1);
             names.put(witness, name);

@@ -1,14 +1,17 @@
 package dev.orrery.sim.check.transaction.inference;
 
+import dev.orrery.sim.check.transaction.dependency.CycleName;
 import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import dev.orrery.sim.check.transaction.isolation.IsolationLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the anomalies of a history: counts all of them, and keeps the first few of each kind as examples. */
 public final class Findings {
@@ -16,6 +19,7 @@ public final class Findings {
 
     private final Map<Anomaly, List<Finding>> examples = new EnumMap<>(Anomaly.class);
     private final Map<Anomaly, Integer> counts = new EnumMap<>(Anomaly.class);
+    private final Map<Finding, String> titled = new LinkedHashMap<>();
     private final List<String> doubts = new ArrayList<>();
     private final List<Anomaly> undecided = new ArrayList<>();
 
@@ -31,11 +35,27 @@ public final class Findings {
 
     /** Adds an occurrence of an anomaly, as {@link #add(Anomaly, Supplier, Integer...)}. */
     public void add(Anomaly anomaly, Supplier<String> message, List<Integer> operations) {
+        add(anomaly, null, message, operations);
+    }
+
+    /** Adds an occurrence of an anomaly, with the common name of its cycle or else null. */
+    void add(Anomaly anomaly, @Nullable CycleName cycle, Supplier<String> message, List<Integer> operations) {
         counts.merge(anomaly, 1, Integer::sum);
         List<Finding> same = examples.computeIfAbsent(anomaly, first -> new ArrayList<>());
         if (same.size() < MAX_EXAMPLES) {
-            same.add(new Finding(anomaly, message.get(), operations));
+            String evidence = message.get();
+            Finding finding =
+                    new Finding(anomaly, cycle == null ? evidence : cycle.text() + ": " + evidence, operations);
+            same.add(finding);
+            String name = cycle == null ? anomaly.commonName() : cycle.text();
+            titled.put(
+                    finding, (name.isEmpty() ? anomaly.text() : name + " (" + anomaly.text() + ")") + ": " + evidence);
         }
+    }
+
+    /** Returns the evidence of an example after its common name and its code, as in {@code write skew (G2-item): …}. */
+    public String titled(Finding example) {
+        return titled.getOrDefault(example, example.message());
     }
 
     /** Returns whether an anomaly was found that the level forbids. */
