@@ -32,7 +32,7 @@ record Bottleneck(LoadPoint over, List<Trial> trials) {
             over = search.points().ceilingEntry(rate).getValue();
         } while (test.isGood(over));
         long tooHigh = rate;
-        List<Resource> resources = Resource.of(test.scenario(), test.clients(), over.busiest());
+        List<Resource> resources = Resource.of(test.scenario(), test.clients());
         List<Trial> trials = steps.map(resources.size(), i -> {
             Resource resource = resources.get(i);
             LoadPoint point = LoadTest.of(resource.doubled(), test.seed(), test.limit(), resource.clients())
@@ -42,17 +42,17 @@ record Bottleneck(LoadPoint over, List<Trial> trials) {
         return new Bottleneck(over, trials);
     }
 
-    /** Returns the limit, such as {@code n2's CPU is the bottleneck}. */
+    /** Returns the limit, such as {@code the CPUs are the bottleneck}. */
     String claim() {
         return limit().map(trial -> trial.resource().claim()).orElse("the bottleneck was not found");
     }
 
     /** Returns how the claim was verified. */
     String evidence() {
-        String without = CapacityTables.rate(over.rate())
+        String without = "at " + CapacityTables.rate(over.rate())
                 + (over.p99() == LoadPoint.NEVER
-                        ? " overload the cluster: more than 1 % get no response"
-                        : " have a p99 of " + CapacityTables.latency(over.p99()));
+                        ? ", more than 1% get no response"
+                        : ", p99 is " + CapacityTables.latency(over.p99()));
         return limit().map(trial -> without + "; with " + trial.resource().name() + " p99 is "
                         + CapacityTables.latency(trial.point().p99()))
                 .orElseGet(() -> without + ", and none of these alone is enough: "

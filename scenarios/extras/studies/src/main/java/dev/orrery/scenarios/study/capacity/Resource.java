@@ -16,7 +16,7 @@ import java.util.Optional;
  * Something that may limit the load of a cluster.
  *
  * @param name the name of twice as much of it, such as {@code twice the cores}
- * @param claim the answer if it is the limit, such as {@code n2's CPU is the bottleneck}
+ * @param claim the answer if it is the limit, such as {@code the CPUs are the bottleneck}
  * @param doubled the same cluster with twice as much of it
  * @param clients the number of clients then; 0 for as many as a load needs
  */
@@ -35,9 +35,8 @@ record Resource(String name, String claim, Scenario doubled, int clients) {
      * Returns what may limit a cluster. The limits that cost nothing come first.
      *
      * @param clients the number of clients; 0 for as many as a load needs
-     * @param busiest the server with the busiest CPU; empty if messages take no time
      */
-    static List<Resource> of(Scenario scenario, int clients, String busiest) {
+    static List<Resource> of(Scenario scenario, int clients) {
         List<Resource> all = new ArrayList<>();
         if (clients > 0) {
             all.add(new Resource(
@@ -56,10 +55,7 @@ record Resource(String name, String claim, Scenario doubled, int clients) {
         }
         scenario.cpu()
                 .ifPresent(cpu -> all.add(new Resource(
-                        "twice the cores",
-                        busiest + "'s CPU is the bottleneck",
-                        withTwiceTheCores(scenario, cpu),
-                        clients)));
+                        "twice the cores", "the CPUs are the bottleneck", withTwiceTheCores(scenario, cpu), clients)));
         all.add(new Resource(
                 "disks twice as fast",
                 "the disks are the bottleneck",

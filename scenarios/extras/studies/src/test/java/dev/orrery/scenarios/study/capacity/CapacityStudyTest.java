@@ -76,7 +76,7 @@ class CapacityStudyTest {
         Study result = Studies.run(
                 study, 1, Map.of("scenario", "load/one-server", "p99", "10ms", "duration", "4s", "seeds", "1"));
         assertTrue(
-                result.settings().get(0).endsWith("/s at p99 < 10ms; n1's CPU is the bottleneck"),
+                result.settings().get(0).endsWith("/s at p99 < 10ms; the CPUs are the bottleneck"),
                 () -> result.settings().get(0));
         assertEquals(540, rate(result), 50);
     }
