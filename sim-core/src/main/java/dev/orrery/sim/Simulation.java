@@ -11,6 +11,7 @@ import dev.orrery.sim.disk.DiskFaults;
 import dev.orrery.sim.engine.Digest;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.latency.CriticalPaths;
 import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.metrics.NodeActivity;
 import dev.orrery.sim.network.Delivery;
@@ -513,6 +514,12 @@ public final class Simulation {
     public IntFunction<long @Nullable []> splitLatencies() {
         world.thread.check();
         return world.recordCriticalPaths()::partsOf;
+    }
+
+    /** Returns the recorder that {@link #splitLatencies} has started; null if it was not called. */
+    @API(status = API.Status.INTERNAL)
+    public @Nullable CriticalPaths criticalPaths() {
+        return world.paths;
     }
 
     /** Adds an observer for the reports of processes. */

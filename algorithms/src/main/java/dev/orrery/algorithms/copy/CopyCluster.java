@@ -4,6 +4,7 @@ import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.algorithms.statemachine.SessionClient;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
@@ -11,6 +12,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.NodeConditions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,7 @@ final class CopyCluster implements Cluster {
     private final CopyOptions options;
     private final long clientRetry;
     private final ConfirmedWrites confirmed = new ConfirmedWrites();
-    private final Primaries primaries;
+    private final NodeConditions conditions;
 
     /**
      * The nodes that decide a failover.
@@ -42,7 +44,8 @@ final class CopyCluster implements Cluster {
         this.deciders = deciders;
         this.options = options;
         this.clientRetry = clientRetry;
-        this.primaries = new Primaries(deciders);
+        String members = deciders.kind().equals(Deciders.MONITORS) ? "monitors" : "voters";
+        conditions = new NodeConditions(now -> now.lackOfQuorum(deciders.nodes(), deciders.needed(), members));
     }
 
     @Override
@@ -79,11 +82,11 @@ final class CopyCluster implements Cluster {
 
     @Override
     public Observer observer() {
-        return Observer.all(primaries.conditions, primaries, confirmed);
+        return Observer.all(conditions, confirmed);
     }
 
     @Override
     public StallReason stallReason() {
-        return primaries;
+        return new RecordedFacts(conditions::facts);
     }
 }

@@ -17,7 +17,7 @@ final class Pool {
     final Map<NodeId, ServerConfig> servers = new LinkedHashMap<>();
     final Map<String, String> refusals = new LinkedHashMap<>();
     final RequestShares shares = new RequestShares();
-    final Exclusions exclusions;
+    final Exclusions exclusions = new Exclusions();
 
     @Nullable
     KeyPlacement placement;
@@ -29,7 +29,6 @@ final class Pool {
     Pool(List<ServerConfig> initial, Options options, Traffic traffic) {
         this.options = options;
         this.traffic = traffic;
-        exclusions = new Exclusions(traffic, servers.keySet());
         initial.forEach(server -> servers.put(server.node(), server));
         all.addAll(servers.keySet());
         placement = KeyPlacement.of(initial, options);

@@ -110,10 +110,12 @@ final class Proxy implements Server {
     private void recordExclusions() {
         Set<NodeId> excluded = new TreeSet<>(pool.all);
         servers.stream().filter(Upstream::isHealthy).forEach(server -> excluded.remove(server.config.node()));
-        boolean hasServer = servers.stream()
-                .anyMatch(each -> each.isHealthy() && each.config.server().up());
-        String reason = servers.isEmpty() ? "had an empty pool" : "had marked all servers as down";
-        pool.exclusions.record(host.self(), excluded, hasServer ? "" : reason, traffic.now());
+        List<String> clauses = servers.stream()
+                .filter(server -> !server.isHealthy())
+                .map(server ->
+                        host.self() + " excluded " + server.config.node() + " because of " + server.excludingOptions())
+                .toList();
+        pool.exclusions.record(host.self(), excluded, clauses, traffic.now());
     }
 
     @Override
@@ -274,9 +276,6 @@ final class Proxy implements Server {
             entry.fail();
             policy.completed(server, host.clock().monotonic() - sentAt, /* succeeded= */ false);
             server.failed();
-            if (!timedOut || !entry.isConnected) {
-                pool.exclusions.missed(host.self(), server.config.node());
-            }
             long retriesLeft =
                     options.get(ProxyOptions.RETRIES) + 1 - exchange.tried().size();
             boolean isFinal = exchange.isSentOnce()
@@ -291,7 +290,6 @@ final class Proxy implements Server {
                                                 + " the connection"));
                 return;
             }
-            traffic.retried(server.config.node(), entry);
             if (choosesAgain(retriesLeft)) {
                 retry(/* onSameServer= */ false);
             } else {

@@ -3,6 +3,7 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.BackendLoad;
@@ -13,7 +14,6 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.NodeConditions;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -21,9 +21,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The proxies, backends and clients of one run. */
 final class ProxyCluster implements Cluster {
@@ -31,7 +29,6 @@ final class ProxyCluster implements Cluster {
     private final List<NodeId> proxies = new ArrayList<>();
     private final Options options;
     private final Traffic traffic = new Traffic();
-    private final NodeConditions conditions = new NodeConditions();
 
     ProxyCluster(List<ServerConfig> servers, List<String> proxyNames, Options options) {
         this.pool = new Pool(servers, options, traffic);
@@ -69,61 +66,29 @@ final class ProxyCluster implements Cluster {
 
     @Override
     public Observer observer() {
-        return Observer.all(traffic, pool.shares, pool.exclusions, conditions);
+        return Observer.all(traffic, pool.shares, pool.exclusions);
     }
 
     @Override
     public StallReason stallReason() {
-        List<NodeId> nodes = Stream.concat(proxies.stream(), pool.all.stream()).toList();
-        return (from, to) -> {
-            List<String> reasons = pool.exclusions.reasons(from, to);
-            reasons.add(conditions.stopped(nodes, from, to));
-            reasons.add(waitsInVain(from, to, /* isConnected= */ true));
-            reasons.add(waitsInVain(from, to, /* isConnected= */ false));
-            String released = servers(server -> traffic.retriedTogether(server, from));
-            if (!released.isEmpty()) {
-                reasons.add("the proxy retried a burst of requests that had been stuck on " + released);
-            }
-            String back = servers(pool.exclusions.lateDuring(from, to)::contains);
-            reasons.add(
-                    back.isEmpty()
-                            ? ""
-                            : stillExcluded(back + (back.contains(" ") ? " after their return" : " after its return")));
-            reasons.removeIf(String::isEmpty);
-            return reasons.isEmpty() ? null : String.join("; ", reasons);
-        };
+        return new RecordedFacts(
+                pool.exclusions::facts,
+                (from, to) -> RecordedFacts.sentences(
+                        Stream.of(true, false).flatMap(isConnected -> waitsInVain(from, to, isConnected))));
     }
 
-    /** Describes the servers that the proxy kept trying although they could not respond; empty if there were none. */
-    private String waitsInVain(long from, long to, boolean isConnected) {
-        String silent = servers(server -> traffic.keptTrying(server, from, to, isConnected));
+    /** Describes the servers that the proxy kept trying although they could not respond, if there were any. */
+    private Stream<String> waitsInVain(long from, long to, boolean isConnected) {
+        List<String> silent = pool.all.stream()
+                .filter(server -> traffic.keptTrying(server, from, to, isConnected))
+                .map(NodeId::name)
+                .toList();
         long timeout = isConnected ? options.get(ProxyOptions.TIMEOUT) : ProxyOptions.connectTimeout(options);
         return silent.isEmpty()
-                ? ""
-                : "the proxy kept sending requests to " + silent + ", and gives up on each only after its '"
-                        + (isConnected ? "timeout" : "connect-timeout") + "' of " + Durations.brief(timeout);
-    }
-
-    private String servers(Predicate<NodeId> condition) {
-        List<String> names =
-                pool.all.stream().filter(condition).map(NodeId::name).toList();
-        return names.isEmpty() ? "" : Counted.some(names);
-    }
-
-    @Override
-    public @Nullable String lateReturns() {
-        List<String> late = pool.exclusions.lateReturns();
-        return late.isEmpty()
-                ? null
-                : stillExcluded(late.size() == 1 ? "a server that was back" : "servers that were back") + ": "
-                        + Counted.first(6, late);
-    }
-
-    private String stillExcluded(String servers) {
-        String active = "'check-interval' and 'check-rise'";
-        String passive = "'fail-timeout'" + (options.get(ProxyOptions.CHECK_INTERVAL) > 0 ? ", " + active : "");
-        return "because of " + (ProxyOptions.isHaproxy(options) ? active : passive) + ", the proxy still excluded "
-                + servers;
+                ? Stream.empty()
+                : Stream.of("the proxy kept sending requests to " + Counted.some(silent)
+                        + ", and gives up on each only after its '" + (isConnected ? "timeout" : "connect-timeout")
+                        + "' of " + Durations.brief(timeout));
     }
 
     @Override

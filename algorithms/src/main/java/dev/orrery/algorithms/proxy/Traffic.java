@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +22,6 @@ final class Traffic implements Observer {
     private static final int WINDOWS = 40;
 
     private final Map<NodeId, List<Entry>> entries = new TreeMap<>();
-
-    /** By backend and time, the number of stuck attempts that were retried. */
-    private final Map<NodeId, NavigableMap<Long, Integer>> stuckRetries = new TreeMap<>();
 
     private @Nullable Simulation simulation;
 
@@ -88,7 +84,7 @@ final class Traffic implements Observer {
                         && simulation.canReach(backend, proxy));
     }
 
-    boolean canServe(NodeId proxy, NodeId backend) {
+    private boolean canServe(NodeId proxy, NodeId backend) {
         return canConnect(proxy, backend) && (simulation == null || !simulation.isPaused(backend));
     }
 
@@ -147,23 +143,6 @@ final class Traffic implements Observer {
                         .mapToLong(entry -> entry.sentAt)
                         .summaryStatistics();
         return times.getCount() > 1 && 2 * (times.getMax() - times.getMin()) > to - from;
-    }
-
-    /** Records that a failed attempt is retried. */
-    void retried(NodeId backend, Entry entry) {
-        if (entry.isStuck()) {
-            stuckRetries.computeIfAbsent(backend, first -> new TreeMap<>()).merge(now(), 1, Integer::sum);
-        }
-    }
-
-    /** Returns whether several attempts that had been stuck on a backend were retried at one moment, close to a given time. */
-    boolean retriedTogether(NodeId backend, long at) {
-        return stuckRetries
-                .getOrDefault(backend, new TreeMap<>())
-                .subMap(at - Outages.MIN_NANOS, at + Outages.MIN_NANOS)
-                .values()
-                .stream()
-                .anyMatch(count -> count > 1);
     }
 
     private static long count(List<Entry> attempts, Lookup lookup) {

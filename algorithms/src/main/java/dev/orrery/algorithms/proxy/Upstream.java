@@ -168,6 +168,11 @@ final class Upstream implements BalancingPolicy.Candidate {
         }
     }
 
+    /** Returns the options that exclude it while it is not healthy, and decide when it returns. */
+    String excludingOptions() {
+        return passesChecks ? "'max-fails' and 'fail-timeout'" : "'check-interval', 'check-fall' and 'check-rise'";
+    }
+
     boolean isHealthy() {
         return passesChecks && !hasFailedTooOften();
     }

@@ -11,11 +11,6 @@ public interface Replica {
     /** Whether it has recovered its synced state and has not halted. */
     boolean isRunning();
 
-    /** Whether it votes; a replica that has lost its promises does not. */
-    default boolean isVoting() {
-        return isRunning();
-    }
-
     /** Whether it leads {@link #currentTerm}. */
     boolean isLeader();
 

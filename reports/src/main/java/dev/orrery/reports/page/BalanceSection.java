@@ -32,6 +32,7 @@ final class BalanceSection {
         Markup page = frame.section("balance", "Load balance");
         tiles(frame, balance, result.capacity());
         BalancePlots.of(result).ifPresent(plot -> Section.chart(page, plot));
+        Section.note(page, "The ratio for requests covers only the time in which each server ran.");
         balance.caveat().ifPresent(caveat -> Section.note(page, "In this run, " + caveat + "."));
         if (result.capacity().backends().isEmpty()) {
             ring(frame.folded("servers", "Servers and membership changes"), balance);

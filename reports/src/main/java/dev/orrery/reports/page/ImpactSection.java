@@ -1,72 +1,54 @@
 package dev.orrery.reports.page;
 
-import dev.orrery.reports.text.Format;
+import dev.orrery.reports.series.BreakdownPlots;
 import dev.orrery.reports.text.Markup;
+import dev.orrery.reports.wording.ImpactReport;
 import dev.orrery.reports.wording.RunWording;
-import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.result.ZoneOutages;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
-/** The main table of a run's report: what each fault did to the clients. */
+/** The main table of a run's report: the requests of each period, where they waited, and the recorded facts. */
 final class ImpactSection {
-    private static final int MAX_PERIODS = 12;
-
-    /** The maximum number of outages that are listed; the timeline shows all. */
-    private static final int MAX_OUTAGES = 3;
-
     private ImpactSection() {}
 
-    /** Names the period in which the clients fared worst; empty if no fault affected any. */
-    static Optional<String> worst(RunResult result) {
-        ImpactTable impact = result.impact().shownFor(result.lock());
-        return impact.worstFirst().stream()
-                .filter(impact::isNoticeable)
-                .findFirst()
-                .map(period -> "Worst fault for clients: " + period.title() + ".");
-    }
-
     static void write(PageFrame frame, RunResult result, boolean hasViewer) {
-        ImpactTable impact = result.impact().shownFor(result.lock());
-        int periods = impact.worstFirst().size();
-        List<Outage> outages = ZoneOutages.andOverall(result);
-        if (periods > 0) {
-            frame.lead(impact.cells(MAX_PERIODS));
-        } else if (!outages.isEmpty()) {
-            frame.lead("impact", "Outages");
+        ImpactReport report = new ImpactReport(result, ImpactReport.Size.PAGE);
+        List<Outage> outages = report.outages();
+        if (report.table().isPresent()) {
+            frame.lead(report.table().get());
+            report.legend().forEach(line -> frame.note("In this table, " + line + "."));
+        } else if (!outages.isEmpty() || !report.harmed().isEmpty()) {
+            frame.lead("impact", "Failed and slow requests");
         }
-        if (periods > MAX_PERIODS) {
-            frame.note(
-                    "These are the worst " + MAX_PERIODS + " of " + periods + " periods. result.json has all of them.");
+        // A result from before 0.7.0 has no waits or facts, but a reason for each outage.
+        boolean hasReasons = result.impact().slowFrom() == 0;
+        for (Outage outage : hasReasons ? result.details().partialOutages() : List.<Outage>of()) {
+            frame.note("Degraded: " + RunWording.partial(outage) + reason(outage));
         }
-        impact.footnote(MAX_PERIODS).ifPresent(note -> frame.note("In this table, " + note + "."));
-        RunWording.partialOutages(result, MAX_OUTAGES)
-                .forEach(outage -> frame.note("Degraded: " + RunWording.partial(outage)
-                        + RunWording.faults(result, outage) + reason(outage)));
-        outages.stream()
-                .sorted(Comparator.comparingLong(Outage::length).reversed())
-                .filter(outage -> !result.details().isChanceGap(outage))
-                .limit(MAX_OUTAGES)
-                .forEach(outage -> {
-                    Markup page = frame.markup().open("p", "class", "note").text("Unavailable for ");
-                    String length = impact.outage(outage.length()).text();
-                    if (hasViewer) {
-                        page.element("a", length, "href", "#t=" + outage.from());
-                    } else {
-                        page.text(length);
-                    }
-                    page.text(RunWording.circumstances(result, outage) + reason(outage))
-                            .close();
-                });
-        if (outages.size() > MAX_OUTAGES) {
-            frame.note("There were " + Format.count(outages.size(), "outage") + ".");
+        for (Outage outage : outages) {
+            Markup page = frame.markup().open("p", "class", "note").text("Unavailable for ");
+            if (hasViewer) {
+                page.element("a", report.describe(outage), "href", "#t=" + outage.from());
+            } else {
+                page.text(report.describe(outage));
+            }
+            page.text(hasReasons ? reason(outage) : ".").close();
+        }
+        report.otherOutages().ifPresent(frame::note);
+        BreakdownPlots.waits(result).ifPresent(frame::chart);
+        report.harmed().stream().filter(row -> !report.waits(row).isEmpty()).forEach(row -> {
+            frame.markup().element("h3", row.title());
+            frame.list(report.waits(row).stream());
+        });
+        if (!report.facts().isEmpty()) {
+            frame.markup().element("h3", "Recorded facts");
+            frame.list(report.facts().stream());
         }
     }
 
     private static String reason(Outage outage) {
-        return (outage.reason().isEmpty() ? "" : "; " + outage.reason()) + ".";
+        return (outage.reason().isEmpty() ? "" : ": " + outage.reason())
+                + (outage.end().isEmpty() ? "" : ". It ended " + outage.end()) + ".";
     }
 }

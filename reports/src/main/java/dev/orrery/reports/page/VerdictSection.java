@@ -14,7 +14,7 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.exhibit.Leadership;
 import java.util.List;
 
-/** The top of a run's report: the verdict, the worst fault, the next commands and the key numbers. */
+/** The top of a run's report: the verdict, the next commands and the key numbers. */
 final class VerdictSection {
     /** The options of a run that {@code shrink}, {@code explain} and {@code sweep} accept too. */
     private static final List<String> SHARED_OPTIONS =
@@ -40,7 +40,6 @@ final class VerdictSection {
                 .limit(1)
                 .forEach(check -> page.paragraph(check.brief()));
         thresholds(page, result);
-        ImpactSection.worst(result).ifPresent(page::paragraph);
         caveats(page, result);
         if (!result.source().overrides().isEmpty()) {
             page.note("With " + String.join(", ", new Overrides(result.source().overrides()).shown()));

@@ -5,14 +5,21 @@ import dev.orrery.reports.plot.BarPlot;
 import dev.orrery.reports.plot.Hue;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.wording.ImpactReport;
+import dev.orrery.reports.wording.ImpactRow;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.WaitShare;
 import dev.orrery.sim.latency.LatencyPart;
+import dev.orrery.sim.latency.Wait;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/** The chart of where the time of a run's operations goes. */
+/** The charts of where the time of a run's operations goes. */
 public final class BreakdownPlots {
     private BreakdownPlots() {}
 
@@ -48,6 +55,36 @@ public final class BreakdownPlots {
                         labels,
                         parts)
                 .stacked());
+    }
+
+    /** Returns a stacked bar for each row of the run's table that had failed or slow requests; empty if their waits are unknown. */
+    public static Optional<Plot> waits(RunResult result) {
+        List<ImpactRow> bars = new ImpactReport(result, ImpactReport.Size.PAGE)
+                .harmed().stream()
+                        .filter(row -> WaitShare.total(row.waits()) > 0)
+                        .toList();
+        List<BarPlot.Group> kinds = new ArrayList<>();
+        Iterator<Hue> hues = List.of(Hue.values()).iterator();
+        for (Wait.Kind kind : Wait.Kind.values()) {
+            Hue hue = hues.next();
+            ToDoubleFunction<ImpactRow> percent = row -> 100.0
+                    * WaitShare.total(row.waits().stream()
+                            .filter(wait -> wait.kind() == kind)
+                            .toList())
+                    / WaitShare.total(row.waits());
+            if (bars.stream().anyMatch(row -> percent.applyAsDouble(row) > 0)) {
+                kinds.add(BarPlot.Group.of(kind.label(), bars, percent).coloured(hue));
+            }
+        }
+        return bars.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new BarPlot(
+                                "waits",
+                                "Where failed and slow requests waited",
+                                Axis.percent("share of their waits (%)"),
+                                bars.stream().map(ImpactRow::name).toList(),
+                                kinds)
+                        .stacked());
     }
 
     /** Returns the parts that took time in any of the statistics. */

@@ -35,6 +35,7 @@ public final class RunPlots {
         plots.addAll(HistoryPlots.of(run).all());
         plots.add(messages(run.result()));
         attempts(run.result()).ifPresent(plots::add);
+        BreakdownPlots.waits(run.result()).ifPresent(plots::add);
         BreakdownPlots.of(run.result()).ifPresent(plots::add);
         BalancePlots.of(run.result()).ifPresent(plots::add);
         plots.addAll(ofSystem(run.result()));

@@ -67,11 +67,7 @@ public final class RunCaveats {
     public static Optional<String> ofThreshold(RunResult result, Threshold threshold) {
         String name = threshold.name();
         if (name.equals(MetricKind.UNAVAILABLE.word()) && hasPartialOutage(result)) {
-            return Optional.of(RunWording.partialOutages(result, 1).stream()
-                    .map(longest -> "this limit covers only total outages: " + RunWording.partial(longest)
-                            + "; use 'answered' to limit that")
-                    .findFirst()
-                    .orElse(ONLY_TOTAL));
+            return Optional.of(ONLY_TOTAL);
         }
         long listed = result.outages().stream().mapToLong(Outage::length).max().orElse(Outages.MIN_NANOS);
         if (name.equals(MetricKind.UNAVAILABLE.word())

@@ -26,10 +26,6 @@ import java.util.stream.Stream;
 
 /** The phrases for a run's result. */
 public final class RunWording {
-    /** The maximum number of faults that are listed for an outage. */
-    private static final int MAX_FAULTS = 3;
-
-    private static final long JUST_BEFORE_NANOS = 1_000_000_000;
 
     private RunWording() {}
 
@@ -61,16 +57,7 @@ public final class RunWording {
                                 : "up to ") + Durations.brief(longest.length())
                         + (longest.isTotal() ? "" : " (" + longest.scope() + ")"))
                 .orElse("");
-        String partial = partialOutages(result, 1).stream()
-                .map(longest -> ", degraded for "
-                        + (!longest.end().isEmpty()
-                                ? "at least "
-                                : result.details().partialOutages().size() > 1 ? "up to " : "")
-                        + Durations.brief(longest.length()))
-                .findFirst()
-                .orElse("");
         return outage
-                + partial
                 + unrecovered(result).map(words -> ", but " + words).orElse("")
                 + result.requests().backlogCaveat();
     }
@@ -109,47 +96,10 @@ public final class RunWording {
                 + (stoppedAtViolation ? "stopped at a violation (see --keep-going)" : "ended early");
     }
 
-    /** Returns the words that follow an outage's duration: its start, its scope, the faults that overlap it and its end. */
-    public static String circumstances(RunResult result, Outage outage) {
-        return " starting at " + Durations.brief(outage.from())
-                + (outage.isTotal() ? "" : " for " + outage.scope()) + faults(result, outage)
-                + (outage.end().isEmpty() ? "" : "; ended " + outage.end());
-    }
-
-    /** Returns the run's longest partial outages, the longest first. */
-    public static List<Outage> partialOutages(RunResult result, int max) {
-        return result.details().partialOutages().stream()
-                .sorted(Comparator.comparingLong(Outage::length).reversed())
-                .limit(max)
-                .toList();
-    }
-
     /** Returns the share of the requests that a partial outage cost, and its time. */
     public static String partial(Outage outage) {
         return outage.scope() + " from " + Durations.brief(outage.from()) + " to "
                 + (outage.end().isEmpty() ? Durations.brief(outage.to()) : "the end") + " did not succeed in time";
-    }
-
-    /** Returns a suffix with the faults that were active at an outage's start, had just ended, or started within it. */
-    public static String faults(RunResult result, Outage outage) {
-        List<String> faults = new ArrayList<>();
-        List<String> ended = new ArrayList<>();
-        List<String> later = new ArrayList<>();
-        result.plan().effective().forEach(step -> {
-            String name = step.id() + " " + step.kind();
-            Long until = step.until();
-            if (outage.faults().contains(step.id())) {
-                faults.add(name);
-            } else if (step.at() > outage.from() && step.at() < outage.to()) {
-                later.add(name + " at " + Durations.brief(step.at()));
-            } else if (until != null && until <= outage.from() && outage.from() - until < JUST_BEFORE_NANOS) {
-                ended.add(name);
-            }
-        });
-        String during = faults.size() > MAX_FAULTS ? Format.count(faults.size(), "fault") : String.join(", ", faults);
-        return (ended.isEmpty() ? "" : ", just after the end of " + Counted.first(MAX_FAULTS, ended))
-                + (faults.isEmpty() ? "" : ", during " + during)
-                + (later.isEmpty() ? "" : "; it continued through " + Counted.first(MAX_FAULTS, later));
     }
 
     /** Returns the number of attempts, and how many were retries. */

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,22 +38,29 @@ import java.util.stream.Stream;
  *
  * @param isComplete whether the run reached its end; if not, only its checks count
  * @param verdict the verdict; a failure that the scenario expects counts as passed
- * @param values the metrics. A check or threshold has 100 if it failed, and a lower bound of 0 if it is undecided
+ * @param values the metrics
+ * @param verdicts the verdict of each check and threshold, and a failure of the whole run if any of them failed
  * @param warnings the warnings about the scenario's faults and settings
  */
 record RunFigures(
-        boolean isComplete, Verdict verdict, Map<ComparedMeasure, Measured> values, List<FaultWarning> warnings) {
+        boolean isComplete,
+        Verdict verdict,
+        Map<ComparedMeasure, Measured> values,
+        Map<ComparedMeasure, Verdict> verdicts,
+        List<FaultWarning> warnings) {
 
-    private static final Measured FAILED = new Measured(100, false);
+    private static final Codec<Verdict> VERDICT = Codec.word(Verdict.values(), Verdict::name);
 
-    /** The figures as a part of a comparison's state. Each value is a list: the kind of its measure, the name, the number, the catalogue's entry, and whether it is a lower bound. */
+    private static final Codec<Measured> VALUE = Codec.object(keys -> new Measured(
+            keys.key("number", Measured::value, Codec.TEXT.as(BigDecimal::toString, BigDecimal::new)),
+            keys.key("atLeast", Measured::atLeast, Codec.FLAG)));
+
+    /** The figures as a part of a comparison's state. */
     static final Codec<RunFigures> CODEC = Codec.object(keys -> new RunFigures(
             keys.key("complete", RunFigures::isComplete, Codec.FLAG),
-            keys.key("verdict", RunFigures::verdict, Codec.word(Verdict.values(), Verdict::name)),
-            keys.key(
-                    "values",
-                    RunFigures::values,
-                    Codec.list(Codec.list(Codec.TEXT)).as(RunFigures::rows, RunFigures::values)),
+            keys.key("verdict", RunFigures::verdict, VERDICT),
+            keys.key("values", RunFigures::values, byMeasure(VALUE)),
+            keys.key("verdicts", RunFigures::verdicts, byMeasure(VERDICT)),
             keys.key("warnings", RunFigures::warnings, Codec.list(ResultJson.FAULT_WARNING), List.of())));
 
     private static final ComparedMeasure FAILED_RUNS = failure(Kind.FAILED_RUNS, MetricKind.FAILED_RUNS.word());
@@ -71,29 +79,41 @@ record RunFigures(
             values.keySet().removeIf(row -> row.measure().source() == Measure.Source.TRAFFIC);
         }
 
+        return new RunFigures(
+                run.broken() == null,
+                verdict,
+                values,
+                verdicts(result, verdict),
+                result.plan().caveats());
+    }
+
+    private static Map<ComparedMeasure, Verdict> verdicts(RunResult result, Verdict verdict) {
+        Map<ComparedMeasure, Verdict> verdicts = new TreeMap<>();
         boolean isIdle = verdict == Verdict.INCONCLUSIVE && result.operations().ok() == 0;
         for (CheckVerdict check : result.checks()) {
             if (!result.details().notGuaranteed().containsKey(check.name())) {
-                values.put(
+                verdicts.put(
                         failure(Kind.CHECK, Breach.title(check.name())),
-                        new Measured(0, isIdle || check.verdict() == Verdict.INCONCLUSIVE));
+                        passedUnless(isIdle || check.verdict() == Verdict.INCONCLUSIVE));
             }
         }
         // A result lists these only if they fail. Without any other check, a run is inconclusive.
         Stream.of(Signature.CRASH, Breach.title(StandingCheck.NO_EXCEPTION.text()))
-                .forEach(name -> values.put(
-                        failure(Kind.CHECK, name),
-                        new Measured(0, result.checks().isEmpty())));
+                .forEach(name -> verdicts.put(
+                        failure(Kind.CHECK, name), passedUnless(result.checks().isEmpty())));
         result.thresholds()
-                .forEach(limit -> values.put(
+                .forEach(limit -> verdicts.put(
                         failure(Kind.THRESHOLD, Breach.title(limit)),
-                        new Measured(0, limit.verdict() == Verdict.INCONCLUSIVE)));
+                        passedUnless(limit.verdict() == Verdict.INCONCLUSIVE)));
         for (Breach breach : Breach.in(result)) {
-            values.put(FAILED_RUNS, FAILED);
-            values.put(failure(breach.isCheck() ? Kind.CHECK : Kind.THRESHOLD, breach.title()), FAILED);
+            verdicts.put(FAILED_RUNS, Verdict.FAIL);
+            verdicts.put(failure(breach.isCheck() ? Kind.CHECK : Kind.THRESHOLD, breach.title()), Verdict.FAIL);
         }
-        return new RunFigures(
-                run.broken() == null, verdict, values, result.plan().caveats());
+        return verdicts;
+    }
+
+    private static Verdict passedUnless(boolean isUndecided) {
+        return isUndecided ? Verdict.INCONCLUSIVE : Verdict.PASS;
     }
 
     /** Returns each metric of the catalogue that applies to a run, and the details by operation, zone and event. */
@@ -144,47 +164,51 @@ record RunFigures(
 
     /** Returns the figures of a run that an exception ended without a result. */
     static RunFigures ofCrash() {
-        Map<ComparedMeasure, Measured> values =
-                Map.of(FAILED_RUNS, FAILED, failure(Kind.CHECK, Signature.CRASH), FAILED);
-        return new RunFigures(false, Verdict.FAIL, values, List.of());
+        Map<ComparedMeasure, Verdict> verdicts =
+                Map.of(FAILED_RUNS, Verdict.FAIL, failure(Kind.CHECK, Signature.CRASH), Verdict.FAIL);
+        return new RunFigures(false, Verdict.FAIL, Map.of(), verdicts, List.of());
     }
 
-    private static List<List<String>> rows(Map<ComparedMeasure, Measured> values) {
-        return values.entrySet().stream()
-                .map(value -> List.of(
-                        value.getKey().kind().name(),
-                        value.getKey().name(),
-                        value.getValue().value().toString(),
-                        value.getKey().measure().name(),
-                        String.valueOf(value.getValue().atLeast())))
-                .toList();
+    private static <T> Codec<Map<ComparedMeasure, T>> byMeasure(Codec<T> value) {
+        Codec<Map.Entry<ComparedMeasure, T>> entry = Codec.object(keys -> Map.entry(
+                new ComparedMeasure(
+                        keys.key("kind", each -> each.getKey().kind(), Codec.word(Kind.values(), Kind::name)),
+                        keys.key(
+                                "measure",
+                                each -> each.getKey().measure(),
+                                Codec.word(MetricKind.values(), MetricKind::name)),
+                        keys.key("name", each -> each.getKey().name(), Codec.TEXT)),
+                keys.key("value", Map.Entry::getValue, value)));
+        return Codec.list(entry)
+                .as(
+                        map -> List.copyOf(new TreeMap<>(map).entrySet()),
+                        entries -> entries.stream()
+                                .collect(Collectors.toMap(
+                                        Map.Entry::getKey, Map.Entry::getValue, (one, other) -> other, TreeMap::new)));
     }
 
-    private static Map<ComparedMeasure, Measured> values(List<List<String>> rows) {
-        Map<ComparedMeasure, Measured> values = new TreeMap<>();
-        rows.forEach(row -> values.put(
-                new ComparedMeasure(Kind.valueOf(row.get(0)), MetricKind.valueOf(row.get(3)), row.get(1)),
-                new Measured(new BigDecimal(row.get(2)), Boolean.parseBoolean(row.get(4)))));
-        return values;
-    }
-
-    /** Returns a value; empty if there was nothing to measure. A check or threshold that the run did not evaluate is undecided. */
+    /**
+     * Returns a value; empty if there was nothing to measure. For a check or a threshold, it is this run's contribution to the percentage of
+     * failed runs, which is only a lower bound if the run did not decide it.
+     */
     Optional<Measured> get(ComparedMeasure measure) {
         Kind kind = measure.kind();
-        Measured absent = kind.isShareOfRuns() || kind == Kind.EVENT
-                ? new Measured(0, kind == Kind.CHECK || kind == Kind.THRESHOLD)
-                : null;
-        return Optional.ofNullable(values.getOrDefault(measure, absent))
-                .filter(value -> isComplete || kind.isShareOfRuns());
+        if (kind.isShareOfRuns()) {
+            Verdict own = verdicts.getOrDefault(measure, passedUnless(kind != Kind.FAILED_RUNS));
+            return Optional.of(new Measured(own == Verdict.FAIL ? 100 : 0, own == Verdict.INCONCLUSIVE));
+        }
+        return Optional.ofNullable(values.getOrDefault(measure, kind == Kind.EVENT ? new Measured(0, false) : null))
+                .filter(value -> isComplete);
     }
 
     /** Returns the verdict of all checks, or of all thresholds. */
     Verdict verdictOf(Kind kind) {
-        List<Measured> own = values.entrySet().stream()
+        List<Verdict> own = verdicts.entrySet().stream()
                 .filter(each -> each.getKey().kind() == kind)
                 .map(Map.Entry::getValue)
                 .toList();
-        boolean isUndecided = !isComplete || own.stream().anyMatch(Measured::atLeast);
-        return own.contains(FAILED) ? Verdict.FAIL : isUndecided ? Verdict.INCONCLUSIVE : Verdict.PASS;
+        return own.contains(Verdict.FAIL)
+                ? Verdict.FAIL
+                : passedUnless(!isComplete || own.contains(Verdict.INCONCLUSIVE));
     }
 }

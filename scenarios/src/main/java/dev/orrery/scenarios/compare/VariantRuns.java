@@ -4,7 +4,6 @@ import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -13,10 +12,10 @@ record VariantRuns(Variant variant, List<RunFigures> runs) {
     /** Returns the metrics of the runs. Checks and thresholds count only if they did not pass. */
     Stream<ComparedMeasure> measures() {
         return runs.stream()
-                .flatMap(run -> run.values().entrySet().stream())
-                .filter(each -> !each.getKey().kind().isShareOfRuns()
-                        || !each.getValue().equals(new Measured(0, false)))
-                .map(Map.Entry::getKey);
+                .flatMap(run -> Stream.concat(
+                        run.values().keySet().stream(),
+                        run.verdicts().keySet().stream()
+                                .filter(measure -> run.verdicts().get(measure) != Verdict.PASS)));
     }
 
     List<Measured> values(ComparedMeasure measure) {
@@ -35,7 +34,9 @@ record VariantRuns(Variant variant, List<RunFigures> runs) {
     /** Returns whether nothing is random, so that several seeds all gave the same values. */
     boolean isOneRun() {
         return runs.size() > 1
-                && runs.stream().allMatch(run -> run.values().equals(runs.get(0).values()));
+                && runs.stream()
+                        .allMatch(run -> run.values().equals(runs.get(0).values())
+                                && run.verdicts().equals(runs.get(0).verdicts()));
     }
 
     /** Returns the number of runs in which the checks, or the thresholds, have a verdict. */

@@ -15,6 +15,7 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.library.Library;
+import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
@@ -22,6 +23,7 @@ import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.sweep.SeedSpread.Sample;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -100,11 +102,6 @@ final class SweepPage {
                 .forEach(group ->
                         page.paragraph(group.signature().check() + ": " + TextLayout.headline(group.message())));
         missed.forEach(row -> page.check(Verdict.FAIL, row.name() + ": " + row.words()));
-        impact.blamed()
-                .ifPresent(row -> page.paragraph("Worst single kind of fault for clients: " + row.getKey() + ", with "
-                        + RequestFigures.answered(row.getValue().requests())
-                        + " requests answered. Its longest outage: "
-                        + row.getValue().outage().withSeed() + "."));
         summary.warnings().forEach(page::warning);
         page.tile(
                 "seeds passed",
@@ -161,12 +158,11 @@ final class SweepPage {
     }
 
     private void kinds() {
-        if (impact.kinds.keySet().stream().allMatch(SweepImpact.NO_FAULT::equals)) {
+        if (impact.kinds.keySet().stream().allMatch(ImpactPeriod.NO_FAULT::equals)) {
             return;
         }
-        List<Map.Entry<String, SweepImpact.Kind>> rows = new ArrayList<>(impact.worstFirst());
-        rows.subList(Math.min(MAX_GROUPS, rows.size()), rows.size())
-                .removeIf(row -> row.getKey().contains(SweepImpact.DURING));
+        List<Map.Entry<String, SweepImpact.Kind>> rows = new ArrayList<>(impact.kinds.entrySet());
+        rows.sort(Comparator.comparing(row -> !row.getKey().equals(ImpactPeriod.NO_FAULT)));
         var table = new HtmlTable<>(rows)
                 .text("fault", Map.Entry::getKey)
                 .count("periods", row -> row.getValue().periods())
@@ -179,10 +175,7 @@ final class SweepPage {
         table.number("worst outage (seed)", row -> row.getValue().outage().withSeed())
                 .write(page.lead("impact", "Impact by kind of fault"));
         page.note(
-                "A period is a fault with the recovery from it. The kind with the most missed requests per period is first."
-                        + (rows.size() < impact.kinds.size()
-                                ? " Milder combinations of kinds are only in part.json."
-                                : ""));
+                "A period is a time in which no fault starts or ends. The time after a fault has its own row only if requests failed or were slow in it.");
     }
 
     private void thresholds() {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -76,6 +77,7 @@ final class ChartData {
             case "attempts" -> attempts();
             case "balance" -> balance();
             case "latency-breakdown" -> breakdown();
+            case "waits" -> waits();
             default -> exhibit(find(result.get("exhibits"), "name", chart));
         }
     }
@@ -189,6 +191,25 @@ final class ChartData {
                         assertClose(balance.get(key).asDouble(), max(where(1, group), 2));
                     }
                 });
+    }
+
+    /** A bar can join several periods, so each kind's percentage lies within the range of the periods. */
+    private void waits() {
+        for (List<String> row : rows) {
+            DoubleSummaryStatistics percent = items(result.at("/impact/periods"))
+                    .filter(period -> period.has("harm"))
+                    .map(period -> items(period.at("/harm/waits")).toList())
+                    .mapToDouble(waits -> 100
+                            * weight(waits.stream()
+                                    .filter(wait -> text(wait, "kind").equals(row.get(1))))
+                            / weight(waits.stream()))
+                    .summaryStatistics();
+            assertClose(Math.max(percent.getMin(), Math.min(percent.getMax(), number(row, 2))), number(row, 2));
+        }
+    }
+
+    private static double weight(Stream<JsonNode> waits) {
+        return waits.mapToDouble(wait -> wait.get("weight").asDouble()).sum();
     }
 
     private void breakdown() {

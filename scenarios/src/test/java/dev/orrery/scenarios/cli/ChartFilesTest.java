@@ -58,7 +58,8 @@ final class ChartFilesTest {
                         "percentiles",
                         "quantiles",
                         "throughput",
-                        "timeline"),
+                        "timeline",
+                        "waits"),
                 ChartData.assertMatchesResult(run));
     }
 

@@ -71,7 +71,7 @@ final class RingDurabilityTest {
 
     @Test
     void outageShowsWhenServersRestarted() throws IOException {
-        assertShows(execute(true, POWER_FAILURE, "run", "-v"), 0, "were down from 3s to 3.5s");
+        assertShows(execute(true, POWER_FAILURE, "run", "-v"), 0, "from 3s to 3.5s, 100% of the key space");
     }
 
     @Test

@@ -50,7 +50,7 @@ final class RollingBackendsTest {
     void outageAndTimelineShowExcludedServers(int maxFails, boolean excludes) throws IOException {
         String out = command("run", "--set", "system.options.max-fails=" + maxFails);
 
-        assertEquals(excludes, out.contains("proxy-1 had marked all servers as down from 6s to 13s"), out);
+        assertEquals(excludes, out.contains("proxy-1 excluded n3"), out);
         assertEquals(excludes, written("report.html").contains("n1 excluded"), "seed 1");
     }
 
@@ -58,8 +58,8 @@ final class RollingBackendsTest {
     void outageOfTheProxyIsNotBlamedOnItsEarlierState() throws IOException {
         String out = command("run", "--set", "faults.1={kill: proxy-1, at: 6100ms, for: 8s}");
 
-        assertTrue(out.contains("proxy-1 was down"), out);
-        assertFalse(out.contains("marked"), out);
+        assertTrue(out.contains("proxy-1 (down)"), out);
+        assertFalse(out.contains("to 13s, proxy-1 excluded"), out);
     }
 
     @ParameterizedTest

@@ -67,39 +67,7 @@ final class SummaryHintsTest {
                         "only one of the run's outages",
                         raft + "}, warm-up: 1s, faults: [{pause: all, at: 2s, for: 3s}, {pause: %s, at: 8s, for: 2s}]",
                         "all",
-                        "follower"),
-                Arguments.of(
-                        "run",
-                        "on the majority's side",
-                        "system: {name: dynamo-kv, nodes: 6}, workload: {name: mv-register, keys: 1000, rate: 100/s},"
-                                + " faults: [{%s, at: 2s, for: 6s}]",
-                        "partition: {groups: [[n1, n2], [n3, n4, n5, n6]]}",
-                        "stop: [n1, n2]"),
-                Arguments.of(
-                        "run",
-                        "degraded for",
-                        "system: load-balancer, workload: {name: requests, rate: 50/s}, faults: [{%s: n1, at: 2s, for: 5s}]",
-                        "kill",
-                        "stop"),
-                Arguments.of(
-                        "run",
-                        "more outage",
-                        raft + "}, faults: [{pause: all, at: 2s, for: 3s}, {pause: %s, at: 8s, for: 2s}]",
-                        "all",
-                        "follower"),
-                Arguments.of(
-                        "run",
-                        "the longest of at least",
-                        raft + "}, faults: [{pause: all, at: 2s, for: 3s}, {pause: all, at: %s, for: 2s}]",
-                        "10500ms",
-                        "8s"),
-                Arguments.of(
-                        "run",
-                        "stuck on n1",
-                        "system: {name: load-balancer, nodes: 2}, workload: {name: requests, rate: 160/s},"
-                                + " cpu: {cores: 1, service-time: 10ms}, faults: [{%s: n1, at: 1s, for: 5s}]",
-                        "kill",
-                        "stop"));
+                        "follower"));
     }
 
     @ParameterizedTest

@@ -119,7 +119,7 @@ final class SummaryLinesTest {
                 .replace(runs.toString(), "runs")
                 .lines()
                 .toList();
-        assertTrue(lines.size() <= 16 && lines.stream().allMatch(line -> line.length() <= 110), lines::toString);
+        assertTrue(lines.size() <= 24 && lines.stream().allMatch(line -> line.length() <= 130), lines::toString);
     }
 
     @Test

@@ -45,7 +45,7 @@ final class ZoneOutageTest {
 
     @Test
     void reportDescribesTheOutageOfTheZone() throws IOException {
-        assertTrue(report("").contains("at 2s for clients in zone a, during f1"));
+        assertTrue(report("").contains("at 2s for clients in zone a"));
     }
 
     @Test
@@ -60,7 +60,7 @@ final class ZoneOutageTest {
         Path scenario = Files.writeString(directory.resolve("s.yaml"), SCENARIO);
         String summary = orrery("run", scenario.toString(), "--out", directory.toString())
                 .out();
-        assertTrue(summary.contains("unavailable 1.64s starting at 2s for clients in zone a, during f1"), summary);
+        assertTrue(summary.contains("unavailable 1.64s starting at 2s for clients in zone a"), summary);
         assertTrue(summary.contains("ok  late  failed  unknown"), summary);
     }
 

@@ -4,6 +4,7 @@ import static dev.orrery.scenarios.defaults.DefaultsTest.assertVerdict;
 import static dev.orrery.scenarios.defaults.DefaultsTest.run;
 import static dev.orrery.scenarios.defaults.DefaultsTest.valid;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
@@ -119,19 +120,19 @@ final class LockDefaultsTest {
     void outageIsNotBlamedOnAMinority() {
         String text = "system: {name: redlock, servers: 3}\nworkload: critical-section\nduration: 6s\n"
                 + "faults: [{kill: n1, at: 1s}, ";
-        assertEquals(
-                "",
+        assertFalse(
                 run(text + "{loss: {percent: 100%, peers: all}, at: 2050ms, for: 3s}]", 1)
                         .outages()
                         .get(0)
-                        .reason(),
+                        .reason()
+                        .contains("servers ran"),
                 "seed 1");
         assertTrue(
                 run(text + "{kill: n2, at: 2050ms}]", 1)
                         .outages()
                         .get(0)
                         .reason()
-                        .contains("n1"),
+                        .contains("only 1 of 3 lock servers ran"),
                 "seed 1");
     }
 

@@ -31,7 +31,7 @@ final class HostedLibraryTest {
     }
 
     private static void assertExpected(RunResult result) {
-        assertTrue(result.outcome().expected(), result.outcome().reason());
+        assertTrue(result.outcome().expected(), result.checks()::toString);
     }
 
     @Test

@@ -321,9 +321,9 @@ final class LeaderElectionTest {
         assertEquals(1, outages.size());
         assertEquals(30, outages.get(0).from() / SECOND);
         assertEquals(30.3, outages.get(0).length() / SECOND, 0.05);
-        assertEquals(
-                "c1 was killed at 30s while it held the lock, whose lease is 15s, plus up to 4.5s for 'expiry-interval', followed by a lock delay of 15s",
-                outages.get(0).reason());
+        assertTrue(outages.get(0)
+                .reason()
+                .contains("lease is 15s, plus up to 4.5s for 'expiry-interval', followed by a lock delay of 15s"));
     }
 
     @ParameterizedTest

@@ -31,7 +31,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The balance metrics of runs with seed 1. */
@@ -231,17 +230,5 @@ final class LoadBalanceTest {
                         .map(difference -> difference.measure().name())
                         .filter(name -> name.startsWith("balance"))
                         .toList());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"200, true", "1000, false"})
-    void busiestServerThatWasOftenAbsentGetsACaveat(long fair, boolean hasCaveat) {
-        LoadBalance balance = new LoadBalance(
-                "keys",
-                List.of(
-                        new LoadBalance.Server("n1", 1, true, 0, 0, fair + 50, fair),
-                        new LoadBalance.Server("n2", 1, true, 0, 0, 950, 1000)),
-                List.of());
-        assertEquals(hasCaveat, balance.caveat().isPresent());
     }
 }

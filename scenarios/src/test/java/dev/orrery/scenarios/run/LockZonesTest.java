@@ -83,7 +83,7 @@ final class LockZonesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"3s", "30s"})
-    void partitionedZoneRecoversOnlyAfterItsOutage(String timeout) {
+    void partitionedZoneHasNoRecoveryWhileItsFaultLasts(String timeout) {
         RunResult result = inZones(
                 RAFT,
                 sections("30ms", timeout),
@@ -91,9 +91,8 @@ final class LockZonesTest {
 
         assertEquals(
                 8, ZoneOutages.in(result, "b").mapToLong(Outage::length).max().orElse(0) / SECOND, 0.5);
-        long recovery = Objects.requireNonNull(result.impact().periods().get(1).recoveredAfter())
-                .nanos();
-        assertTrue(recovery >= 8 * SECOND, () -> recovery + " ns");
+        assertTrue(Objects.requireNonNull(result.impact().periods().get(1).recoveredAfter())
+                .atLeast());
     }
 
     @Test

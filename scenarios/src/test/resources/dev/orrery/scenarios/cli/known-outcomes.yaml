@@ -8,8 +8,8 @@ faults: [{kill: {target: {role: follower, mode: fixed, value: 2}}, at: 5s}]
 system: {name: raft-kv, nodes: 5}
 workload: {name: register, rate: 20/s}
 faults: [{kill: {target: {role: follower, mode: fixed, value: 3}, restart-after: 4s}, at: 5s}]
-#has   unavailable 4\.\d+s starting at 5s, .*
-#has .* only 2 of 5 servers were running.*
+#has   unavailable 4\.\d+s starting at 5s
+#has .* only 2 of 5 voters ran.*
 #has PASSED .*
 ---
 # Raft, section 5.3: a command takes one round trip to the leader and one to a majority.
@@ -30,8 +30,8 @@ workload: {name: register, clients: 1, think: 100ms}
 system: {name: dynamo-kv, nodes: 3, options: {replicas: 3, read-quorum: 1, write-quorum: 3}}
 workload: {name: mv-register, clients: 200, rate: 200/s}
 faults: [{kill: {target: {nodes: [n3]}, restart-after: 5s}, at: 5s}]
-#has     write +\d\.\d+% of .*
-#has     read +100% of .*
+#has     write +3\d\d +3\d\d .*
+#has     read +\d+ +- .*
 #not   unavailable .*
 ---
 # Dynamo, section 4.5: with N = 3 and R = W = 2, one failure goes unnoticed.

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -154,17 +153,7 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
             return Optional.of("a transfer did not finish, so the ratios and the movement include " + item
                     + " that their new owners lack");
         }
-        return Stream.concat(absence().stream(), tooFewKeys().stream()).reduce((one, other) -> one + "; " + other);
-    }
-
-    private Optional<String> absence() {
-        return peak(Load.REQUESTS)
-                .flatMap(peak -> servers.stream()
-                        .filter(server -> server.name.equals(peak.server))
-                        .findFirst())
-                .filter(server -> 10 * server.fairRequests < 9 * longestPresence() * server.weight)
-                .map(server ->
-                        "the ratio for requests covers only the time in which " + server.name + " served requests");
+        return tooFewKeys();
     }
 
     private Optional<String> tooFewKeys() {

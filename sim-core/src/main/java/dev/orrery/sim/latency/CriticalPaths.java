@@ -3,19 +3,25 @@ package dev.orrery.sim.latency;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.Message;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.Outages;
+import dev.orrery.sim.trace.TransportMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A recorder of the causal chains of a run, which splits the latency of each successful operation into its parts. The engine reports each
- * event with its cause. Nothing is recorded while no operation is open, and steps are kept only while an open operation can need them.
+ * A recorder of the causal chains of a run. It splits the latency of each successful operation into its parts, and records where each
+ * failed or slow operation waited. The engine reports each event with its cause.
+ * Nothing is recorded while no operation is open, and steps are kept only while an open operation can need them.
  */
 public final class CriticalPaths implements History.Listener {
     /** The node of steps that happen on no node, such as those of a link. */
@@ -44,6 +50,9 @@ public final class CriticalPaths implements History.Listener {
     /** By operation, its parts that are not 0; null unless it succeeded. */
     private final List<long @Nullable []> results = new ArrayList<>();
 
+    /** By operation, where it waited, if it failed or was slow. */
+    private final Map<Integer, List<Wait>> waits = new LinkedHashMap<>();
+
     private @Nullable Step current;
     private long lastId;
 
@@ -60,6 +69,7 @@ public final class CriticalPaths implements History.Listener {
         @Nullable
         OpenOperation operation;
 
+        String role = "";
         long leaderSince;
         boolean isHolder;
     }
@@ -89,6 +99,16 @@ public final class CriticalPaths implements History.Listener {
             nanos[(int) (part & ((1 << PART_BITS) - 1))] = part >>> PART_BITS;
         }
         return nanos;
+    }
+
+    /**
+     * Returns where an operation waited, from its invocation to its end or until now. The result is empty if the operation succeeded
+     * within {@link Outages#MIN_NANOS} of its intended time, or if no simulated client invoked it.
+     */
+    public List<Wait> waitsOf(int operation) {
+        List<Wait> stored = waits.get(operation);
+        OpenOperation open = stored == null ? find(operation) : null;
+        return open != null ? open.path.waits(null) : Objects.requireNonNullElse(stored, List.of());
     }
 
     /** Returns the step that causes what happens now; null if no operation is open. An action from outside starts a new chain. */
@@ -176,17 +196,58 @@ public final class CriticalPaths implements History.Listener {
         };
     }
 
-    /** Records a message that a node sends in the current step. */
-    public void sent(int node, Message message) {
+    /** Records a message that a node sends in the current step. Returns its hop, or null if no open operation waits for it. */
+    public @Nullable Hop sent(int node, NodeId to, Message message) {
         Step step = current;
-        if (step != null && step.node == node && step.operation != null && step.operation.isOpen) {
-            step.operation.sent(step, message);
+        OpenOperation operation =
+                step == null || step.node != node || step.attempt == null ? null : step.attempt.operation;
+        if (step == null || operation == null || !operation.isOpen) {
+            return null;
+        }
+        if (step.operation != null) {
+            operation.sent(step, message);
+        }
+        return isAcknowledgement(message)
+                ? null
+                : operation.path.sent(step, to, state(node).role, state(to.index()).role);
+    }
+
+    /**
+     * Records that the node of the current step handles a message, which has a hop if an operation caused it.
+     *
+     * @param isAwaited false for a response to a request that its node has given up
+     */
+    public void delivered(NodeId from, Message message, @Nullable Hop hop, boolean isAwaited) {
+        Step step = current;
+        if (step != null && hop != null && hop.isOpen) {
+            hop.path.delivered(hop, step, state(step.node).role);
+        } else if (step != null && step.operation != null && isAwaited && !isAcknowledgement(message)) {
+            step.operation.path.deliveredFrom(from, step);
+        }
+    }
+
+    private static boolean isAcknowledgement(Message message) {
+        return message instanceof TransportMessage transport && transport.isAcknowledgement();
+    }
+
+    /** Records that a timer fires in the current step. */
+    public void fired(String timer) {
+        if (current != null) {
+            current.timer = timer;
+        }
+    }
+
+    /** Records that the client of the current step has given up an attempt, and will try again. */
+    public void retried() {
+        if (current != null && current.operation != null) {
+            current.operation.path.retried(current.timer);
         }
     }
 
     /** Records the new role of a node. */
     public void role(int node, String role) {
         NodeState state = state(node);
+        state.role = role;
         long now = clock.getAsLong();
         state.leaderSince = role.equals("leader") || role.equals("primary") ? now : 0;
         if (current != null && current.node == node) {
@@ -206,6 +267,13 @@ public final class CriticalPaths implements History.Listener {
         state.isHolder = holds;
     }
 
+    /** Records which nodes are paused from now on. */
+    public void paused(IntPredicate isPaused) {
+        operations.stream()
+                .filter(operation -> operation.isOpen)
+                .forEach(operation -> operation.path.paused(isPaused.test(operation.client)));
+    }
+
     /** Records the end of a node's process. Its lock stays taken until the next client gets it. */
     public void down(int node) {
         NodeState state = state(node);
@@ -215,14 +283,20 @@ public final class CriticalPaths implements History.Listener {
         }
         state.isHolder = false;
         state.leaderSince = 0;
+        state.role = "";
+        if (state.operation != null) {
+            waits.put(state.operation.index, state.operation.path.waits(null));
+        }
         close(state);
+        operations.forEach(operation -> operation.path.down(node));
     }
 
     @Override
     public void invoked(Operation operation) {
         NodeState state = state(client);
         if (client != NO_NODE && state.operation == null) {
-            state.operation = new OpenOperation(operation.index(), client, operation.invokedAt());
+            state.operation =
+                    new OpenOperation(operation.index(), client, operation.invokedAt(), new RequestPath(client, clock));
             operations.add(state.operation);
             enter(null, LatencyPart.UNATTRIBUTED, client);
         }
@@ -234,8 +308,13 @@ public final class CriticalPaths implements History.Listener {
         if (open == null) {
             return;
         }
-        if (operation.outcome() == Operation.Outcome.OK) {
-            store(open.index, PathWalk.of(operation, open, isOutside() ? null : current));
+        Step last = isOutside() ? null : current;
+        boolean isOk = operation.outcome() == Operation.Outcome.OK;
+        if (isOk) {
+            store(open.index, PathWalk.of(operation, open, last));
+        }
+        if (!isOk || operation.completedAt() - operation.intendedAt() >= Outages.MIN_NANOS) {
+            waits.put(open.index, open.path.waits(isOk ? null : last));
         }
         close(state(open.client));
     }

@@ -21,6 +21,8 @@ final class OpenOperation {
     /** The virtual time of the invocation in nanoseconds. */
     final long invokedAt;
 
+    final RequestPath path;
+
     boolean isOpen = true;
 
     /** Whether the client got a lock that another client held during this operation. */
@@ -34,7 +36,8 @@ final class OpenOperation {
 
     private record Sent(Message message, Step step) {}
 
-    OpenOperation(int index, int client, long invokedAt) {
+    OpenOperation(int index, int client, long invokedAt, RequestPath path) {
+        this.path = path;
         this.index = index;
         this.client = client;
         this.invokedAt = invokedAt;
@@ -128,6 +131,7 @@ final class OpenOperation {
 
     void close() {
         isOpen = false;
+        path.end();
         visits.clear();
         sent.clear();
     }

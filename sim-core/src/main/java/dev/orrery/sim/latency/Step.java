@@ -37,6 +37,9 @@ public final class Step {
     /** The virtual time in nanoseconds since which the node is a leader; 0 if it is none. */
     long leaderSince;
 
+    /** The name of the timer that fired in this step; empty if none did. */
+    String timer = "";
+
     Step(long id, long at, int node, LatencyPart part, @Nullable Step parent) {
         this.id = id;
         this.at = at;

@@ -21,18 +21,23 @@ final class PendingRequests {
     /** Removes a request and returns it; null if it no longer waits. */
     @Nullable
     PendingRequest take(int ticket) {
-        int place = home(table, ticket);
-        while (true) {
+        int place = placeOf(ticket);
+        if (place < 0) {
+            return null;
+        }
+        PendingRequest found = table[place];
+        close(place);
+        size--;
+        return found;
+    }
+
+    /** Returns the index of a request in the table; -1 if it no longer waits. */
+    int placeOf(int ticket) {
+        for (int place = home(table, ticket); ; place = next(table, place)) {
             PendingRequest found = table[place];
-            if (found == null) {
-                return null;
+            if (found == null || found.ticket == ticket) {
+                return found == null ? -1 : place;
             }
-            if (found.ticket == ticket) {
-                close(place);
-                size--;
-                return found;
-            }
-            place = next(table, place);
         }
     }
 

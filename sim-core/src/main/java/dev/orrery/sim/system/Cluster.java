@@ -123,12 +123,6 @@ public interface Cluster {
         return (from, to) -> null;
     }
 
-    /** Describes how long a load balancer kept excluding servers that were back, after the run; null, the default, if it did not. */
-    @API(status = API.Status.INTERNAL)
-    default @Nullable String lateReturns() {
-        return null;
-    }
-
     /** Returns the terms of a lock's holders in the order of acquisition, after the run. By default the system is not a lock and has none. */
     default List<LockTerm> lockTerms() {
         return List.of();

@@ -6,6 +6,7 @@ import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.history.ClientRecorder;
+import dev.orrery.sim.latency.CriticalPaths;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Cluster;
@@ -264,6 +265,10 @@ public final class Clients {
         // Clients of locks also retry between operations, to keep their leases.
         if (recorder.isOpen()) {
             retries.add(recorder.open(), simulation.now());
+            CriticalPaths paths = simulation.criticalPaths();
+            if (paths != null) {
+                paths.retried();
+            }
         }
     }
 

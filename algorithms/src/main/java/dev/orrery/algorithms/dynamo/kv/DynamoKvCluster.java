@@ -16,6 +16,7 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.Exhibit;
@@ -28,7 +29,6 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.NodeConditions;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -46,7 +46,7 @@ final class DynamoKvCluster implements Cluster {
     private final Administrator administrator;
     private final LoadRecorder recorder = new LoadRecorder();
     private final RequestShares requests = new RequestShares();
-    private final NodeConditions conditions = new NodeConditions();
+    private final NodeConditions conditions = new NodeConditions(this::keysWithoutQuorum);
     /** The zone of each server that has ever booted. All servers know it, like the names of the others. */
     private final Map<NodeId, String> zones = new TreeMap<>();
     /** By epoch, the partition table. All servers compute the same one, so it is shared. */
@@ -115,50 +115,32 @@ final class DynamoKvCluster implements Cluster {
         return Observer.all(recorder, requests, conditions);
     }
 
-    /** Names the servers that could not answer or reach each other, since each of them owns some keys. */
     @Override
     public StallReason stallReason() {
-        return (from, to) -> {
-            PartitionTable table = recorder.tableAt(from);
-            List<NodeId> members = table == null ? administrator.members() : recorder.membersAt(from);
-            String missing = conditions.withoutQuorum(members, members.size(), from, to);
-            if (missing == null || table == null) {
-                return missing;
-            }
-            List<NodeId> away = new ArrayList<>(conditions.mostlyStopped(members, from, to));
-            List<NodeId> cutOff = members.stream()
-                    .filter(member -> conditions.isCutOff(member, members, members.size() / 2 + 1, from, to))
-                    .toList();
-            String side = "";
-            // Without a majority, no side of a partition stands for the ring.
-            if (!cutOff.isEmpty() && 2 * (away.size() + cutOff.size()) < members.size()) {
-                away.addAll(cutOff);
-                side = " on the majority's side";
-                missing += "; " + Counted.some(cutOff.stream().map(NodeId::name).toList())
-                        + (cutOff.size() == 1 ? " was" : " were") + " partitioned from the majority";
-            }
-            return options.sloppy() ? missing : missing + withoutQuorum(table, away, side);
-        };
+        return new RecordedFacts(conditions::facts);
     }
 
-    /** Returns a further fact if some partitions lacked a quorum, and otherwise an empty string. */
-    private String withoutQuorum(PartitionTable table, List<NodeId> away, String side) {
+    /** Describes the share of the keys whose replicas cannot form a quorum. A sloppy quorum can use any server. */
+    private List<String> keysWithoutQuorum(NodeConditions now) {
+        PartitionTable table = recorder.tableAt(Long.MAX_VALUE);
+        List<NodeId> members = recorder.membersAt(Long.MAX_VALUE);
         int quorum = Math.max(options.readQuorum(), options.writeQuorum());
+        if (table == null
+                || options.sloppy()
+                || now.hasQuorum(members, members.size() - table.owners(0).size() + quorum)) {
+            return List.of();
+        }
         long lacking = IntStream.range(0, table.partitions())
-                .filter(partition -> table.owners(partition).stream()
-                                .filter(owner -> !away.contains(owner))
-                                .count()
-                        < quorum)
+                .filter(partition -> !now.hasQuorum(table.owners(partition), quorum))
                 .count();
         String needed = options.readQuorum() == options.writeQuorum()
                 ? "a quorum"
                 : quorum == options.readQuorum() ? "a read" : "a write";
         return lacking == 0
-                ? ""
-                : "; without " + (away.size() == 1 ? "it" : "these " + away.size()) + ", "
-                        + Math.max(1, Math.round(100.0 * lacking / table.partitions()))
-                        + "% of the key space lacked the " + Counted.of(quorum, "replica") + " that " + needed
-                        + " needs" + side;
+                ? List.of()
+                : List.of(
+                        Math.max(1, Math.round(100.0 * lacking / table.partitions())) + "% of the key space lacked the "
+                                + Counted.of(quorum, "replica") + " that " + needed + " needs");
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.orrery.algorithms.file.load.FileLoad;
 import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftServer;
 import dev.orrery.algorithms.statemachine.AgreedOrder;
-import dev.orrery.algorithms.statemachine.leader.LeaderStallReason;
 import dev.orrery.algorithms.statemachine.leader.Leadership;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
@@ -24,6 +23,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.NodeConditions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,7 @@ final class RingFsCluster implements Cluster {
     private final FileLoad load = new FileLoad();
     private final BlockBalance balance = new BlockBalance();
     private final Map<NodeId, RaftServer> latest = new TreeMap<>();
-    private final Leadership leadership = new Leadership(latest);
+    private final Leadership leadership = new Leadership(this::lackOfQuorum);
     /** The zone of each server that has ever booted. All servers know it, like the names of the others. */
     private final Map<NodeId, String> zones = new TreeMap<>();
     /** By epoch, the ring. All servers compute the same one, so it is shared. */
@@ -142,15 +142,13 @@ final class RingFsCluster implements Cluster {
         return leadership.laggards(compared);
     }
 
-    /** Explains the outages of the metadata servers, and names the block servers that did not run. */
     @Override
     public StallReason stallReason() {
-        StallReason metadata = new LeaderStallReason(leadership, group);
-        return (from, to) -> {
-            String stopped = leadership.conditions().stopped(blockServers, from, to);
-            boolean hasQuorum = leadership.conditions().withoutQuorum(group, group.size() / 2 + 1, from, to) == null;
-            return stopped.isEmpty() || !hasQuorum ? metadata.between(from, to) : stopped;
-        };
+        return leadership.stallReason();
+    }
+
+    private List<String> lackOfQuorum(NodeConditions now) {
+        return now.lackOfQuorum(group, group.size() / 2 + 1, "metadata servers");
     }
 
     /** A block server has handed its blocks over by the time that its removal is accepted. */

@@ -5,6 +5,8 @@ import dev.orrery.algorithms.lock.resource.Resource;
 import dev.orrery.algorithms.lock.section.SectionClient;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.Fact;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.LockTerm;
@@ -14,11 +16,14 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.NodeConditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The servers, the resource and the clients of one run. */
 final class LockCluster implements Cluster {
@@ -32,7 +37,8 @@ final class LockCluster implements Cluster {
     private final LockRules holderRules;
     private final Set<NodeId> running = new TreeSet<>();
     private final TermRecorder terms;
-    private final LockStallReason stallReason;
+    private final LeaseTimes lease;
+    private final NodeConditions conditions = new NodeConditions(this::lackOfQuorum);
     private int stoppedHolders;
 
     /** @param lease the times for which a failed holder blocks the lock, for explanations */
@@ -55,7 +61,7 @@ final class LockCluster implements Cluster {
         this.rules = rules;
         this.holderRules = holderRules;
         terms = new TermRecorder(running, resource);
-        stallReason = new LockStallReason(running, resource, lease, terms, byMajority);
+        this.lease = lease;
     }
 
     @Override
@@ -103,7 +109,7 @@ final class LockCluster implements Cluster {
 
     @Override
     public Observer observer() {
-        return Observer.all(terms, stallReason.conditions, stallReason, new QuorumRecorder(this::hasQuorum));
+        return Observer.all(terms, conditions, new QuorumRecorder(this::hasQuorum));
     }
 
     /** Peers are no lock service: a lock that waits for a dead peer is deadlocked. */
@@ -113,8 +119,8 @@ final class LockCluster implements Cluster {
         }
         List<List<NodeId>> groups = electorates();
         return groups.isEmpty()
-                ? stallReason.conditions.hasMajority(running)
-                : groups.stream().anyMatch(stallReason.conditions::hasMajority);
+                ? conditions.hasMajority(running)
+                : groups.stream().anyMatch(conditions::hasMajority);
     }
 
     @Override
@@ -129,6 +135,35 @@ final class LockCluster implements Cluster {
 
     @Override
     public StallReason stallReason() {
-        return stallReason;
+        return new RecordedFacts(() ->
+                Stream.concat(conditions.facts().stream(), failedHolders()).toList());
+    }
+
+    private List<String> lackOfQuorum(NodeConditions now) {
+        List<List<NodeId>> groups = electorates();
+        return (groups.isEmpty() ? Stream.of(List.copyOf(running)) : groups.stream())
+                .flatMap(group ->
+                        now
+                                .lackOfQuorum(group, byMajority ? group.size() / 2 + 1 : group.size(), "lock servers")
+                                .stream())
+                .toList();
+    }
+
+    /** A holder that does not run cannot release the lock, so its lease matters. */
+    private Stream<Fact> failedHolders() {
+        List<LockTerm> all = terms.terms();
+        return IntStream.range(0, all.size())
+                .filter(i -> all.get(i).failed())
+                .mapToObj(i -> {
+                    LockTerm term = all.get(i);
+                    boolean isStopped = term.end() == LockTerm.End.KILLED || term.end() == LockTerm.End.PAUSED;
+                    return new Fact(
+                            term.until(),
+                            i + 1 < all.size() ? all.get(i + 1).from() : Long.MAX_VALUE,
+                            term.client() + " had no successor: it "
+                                    + term.end().phrase() + " while it held the lock"
+                                    + (isStopped ? lease.clause() : ""));
+                })
+                .filter(fact -> fact.until() > fact.from());
     }
 }

@@ -9,7 +9,6 @@ import dev.orrery.algorithms.procedure.OptimisticClient;
 import dev.orrery.algorithms.statemachine.AgreedOrder;
 import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.algorithms.statemachine.SessionClient;
-import dev.orrery.algorithms.statemachine.leader.LeaderStallReason;
 import dev.orrery.algorithms.statemachine.leader.Leadership;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
@@ -20,6 +19,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.NodeConditions;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,7 +35,7 @@ final class MultiPaxosKvCluster implements Cluster {
     private final PaxosRules rules;
     private final AgreedOrder order = new AgreedOrder();
     private final Map<NodeId, MultiPaxosServer> running = new TreeMap<>();
-    private final Leadership leadership = new Leadership(running);
+    private final Leadership leadership = new Leadership(this::lackOfQuorum);
     private final Set<NodeId> setUp = new TreeSet<>();
 
     MultiPaxosKvCluster(
@@ -101,6 +101,10 @@ final class MultiPaxosKvCluster implements Cluster {
 
     @Override
     public StallReason stallReason() {
-        return new LeaderStallReason(leadership, servers, quorums.phase1());
+        return leadership.stallReason();
+    }
+
+    private List<String> lackOfQuorum(NodeConditions now) {
+        return now.lackOfQuorum(servers, Math.max(quorums.phase1(), quorums.phase2()), "acceptors");
     }
 }

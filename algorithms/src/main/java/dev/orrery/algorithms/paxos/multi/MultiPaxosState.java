@@ -28,11 +28,6 @@ public interface MultiPaxosState extends Replica {
     Quorums quorums();
 
     @Override
-    default boolean isVoting() {
-        return isAcceptor();
-    }
-
-    @Override
     default long currentTerm() {
         Ballot promised = promised();
         return promised == null ? 0 : promised.round();

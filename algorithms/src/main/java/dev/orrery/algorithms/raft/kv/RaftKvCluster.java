@@ -9,7 +9,6 @@ import dev.orrery.algorithms.raft.RaftServer;
 import dev.orrery.algorithms.statemachine.AgreedOrder;
 import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.algorithms.statemachine.SessionClient;
-import dev.orrery.algorithms.statemachine.leader.LeaderStallReason;
 import dev.orrery.algorithms.statemachine.leader.Leadership;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
@@ -42,7 +41,9 @@ final class RaftKvCluster implements Cluster {
         this.clientRetry = clientRetry;
         this.rules = rules;
         roster = new RaftRoster(servers);
-        leadership = new Leadership(roster.latest);
+        leadership = new Leadership(now -> electorates().stream()
+                .flatMap(voters -> now.lackOfQuorum(voters, voters.size() / 2 + 1, "voters").stream())
+                .toList());
     }
 
     @Override
@@ -94,6 +95,6 @@ final class RaftKvCluster implements Cluster {
 
     @Override
     public StallReason stallReason() {
-        return new LeaderStallReason(leadership, electorates().get(0));
+        return leadership.stallReason();
     }
 }

@@ -4,6 +4,8 @@ import dev.orrery.algorithms.statemachine.Replica;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.RecordedFacts;
+import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.ArrayList;
@@ -12,60 +14,45 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The history of a cluster's leaders and commits, recorded from the reports of its processes. */
+/** The history of a cluster's elections and commits, recorded from the reports of its processes. */
 public final class Leadership implements Observer {
 
     /** The lag behind the last commit of a stopped cluster within which a replica is not reported. */
     private static final long MAX_LAG_NANOS = 1_000_000_000;
 
-    /** The latest process of each server, which may be down. */
-    private final Map<NodeId, ? extends Replica> servers;
+    /** The number of elections from which they are counted. A failover usually takes one or two. */
+    private static final int MIN_ELECTIONS = 3;
 
-    private final NodeConditions conditions = new NodeConditions();
-    private final List<LeaderPeriod> periods = new ArrayList<>();
-    private final List<Election> elections = new ArrayList<>();
+    private final NodeConditions conditions;
+
+    /** The virtual times in nanoseconds at which elections were started. */
+    private final List<Long> elections = new ArrayList<>();
 
     private final CommitTimes commitTimes = new CommitTimes();
 
     /** By the index of a server, since each commit of each server changes one. */
     private final List<Gap> gaps = new ArrayList<>();
 
-    private final Map<NodeId, LeaderPeriod> current = new TreeMap<>();
-    private final Map<NodeId, Long> terms = new TreeMap<>();
-    private final Map<NodeId, Long> roleChanges = new TreeMap<>();
     private final Set<NodeId> down = new TreeSet<>();
 
+    private final Set<NodeId> learners = new TreeSet<>();
     private long highestCommit;
 
     /**
-     * Creates a history without leaders.
+     * Creates a history without commits.
      *
-     * @param servers the latest process of each server; the caller keeps it up to date during the run
+     * @param describe returns the current {@linkplain NodeConditions#lackOfQuorum lack of a quorum}
      */
-    public Leadership(Map<NodeId, ? extends Replica> servers) {
-        this.servers = servers;
+    public Leadership(Function<NodeConditions, List<String>> describe) {
+        conditions = new NodeConditions(now -> Stream.concat(
+                        describe.apply(now).stream(),
+                        learners.stream().map(node -> node + " was a learner, without a vote"))
+                .toList());
     }
-
-    /** The time in office of a leader: until it changes its role, goes down, or another server leads a later term. */
-    static final class LeaderPeriod {
-        final NodeId leader;
-        final long term;
-        final long from;
-        long to = Long.MAX_VALUE;
-
-        LeaderPeriod(NodeId leader, long term, long from) {
-            this.leader = leader;
-            this.term = term;
-            this.from = from;
-        }
-    }
-
-    /** The start of an election. */
-    record Election(NodeId candidate, long term, long at) {}
 
     /** The number of committed entries that a replica lacks, sampled over time. */
     private static final class Gap {
@@ -103,58 +90,35 @@ public final class Leadership implements Observer {
     @Override
     public void role(NodeId node, String role, long at) {
         conditions.role(node, role, at);
-        roleChanges.put(node, at);
         down.remove(node);
-        end(node, at);
-        long term = terms.getOrDefault(node, 0L);
-        // The leader of the latest term counts, even if another server was elected after it for an earlier one.
-        if (role.equals("leader") && current.values().stream().allMatch(other -> other.term <= term)) {
-            current.values().forEach(other -> other.to = Math.min(other.to, at));
-            LeaderPeriod period = new LeaderPeriod(node, term, at);
-            current.put(node, period);
-            periods.add(period);
+        if (role.equals("learner") ? learners.add(node) : learners.remove(node)) {
+            conditions.record(at);
         }
     }
 
     @Override
     public void down(NodeId node, long at) {
-        conditions.down(node, at);
         down.add(node);
-        end(node, at);
+        learners.remove(node);
+        conditions.down(node, at);
     }
 
-    private void end(NodeId node, long at) {
-        LeaderPeriod over = current.remove(node);
-        if (over != null) {
-            over.to = Math.min(over.to, at);
-        }
-    }
-
-    /** Returns what hindered the servers during the run. */
-    public NodeConditions conditions() {
-        return conditions;
-    }
-
-    /** Returns the latest process of each server. */
-    Map<NodeId, ? extends Replica> servers() {
-        return servers;
-    }
-
-    /** Returns the time of a server's latest change of role. */
-    long roleSince(NodeId node) {
-        return roleChanges.getOrDefault(node, 0L);
+    /** Returns the times without a quorum, and the number of elections in a period. */
+    public StallReason stallReason() {
+        return new RecordedFacts(conditions::facts, (from, to) -> {
+            long count = elections.stream().filter(at -> at >= from && at <= to).count();
+            return count >= MIN_ELECTIONS ? count + " elections were started" : null;
+        });
     }
 
     /** Whether a server is down. */
-    boolean isDown(NodeId node) {
+    private boolean isDown(NodeId node) {
         return down.contains(node);
     }
 
     @Override
     public void state(NodeId node, String name, long value, long at) {
-        if (name.equals("term")) {
-            terms.put(node, value);
-        } else if (name.equals("commit")) {
+        if (name.equals("commit")) {
             if (value > highestCommit) {
                 highestCommit = value;
                 commitTimes.committed(value, at);
@@ -173,7 +137,7 @@ public final class Leadership implements Observer {
     @Override
     public void note(NodeId node, String event, String field, long value, long at) {
         if (event.equals("election-started")) {
-            elections.add(new Election(node, value, at));
+            elections.add(at);
         }
     }
 
@@ -215,25 +179,6 @@ public final class Leadership implements Observer {
     private boolean isCatchingUp(Gap gap, long applied) {
         return gap.changedAt > commitTimes.committedBy(highestCommit) - MAX_LAG_NANOS
                 && gap.shrinksTo(highestCommit - applied);
-    }
-
-    /** Returns the last leader in office at any moment between two times, or null if none was. */
-    @Nullable
-    LeaderPeriod lastLeader(long from, long to) {
-        LeaderPeriod last = null;
-        for (LeaderPeriod period : periods) {
-            if (period.from <= to && period.to >= from) {
-                last = period;
-            }
-        }
-        return last;
-    }
-
-    /** Returns the elections that were started between two times, in order. */
-    List<Election> elections(long from, long to) {
-        return elections.stream()
-                .filter(election -> election.at >= from && election.at <= to)
-                .toList();
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.orrery.algorithms.transaction.service.LockServiceClient;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.Host;
@@ -35,7 +36,7 @@ final class DbCluster implements Cluster {
     private final Database database;
     private final KeyOwners owners;
     private final Map<NodeId, DbServer> latest = new TreeMap<>();
-    private final NodeConditions conditions = new NodeConditions();
+    private final NodeConditions conditions = new NodeConditions(this::missingServers);
     private LongSupplier now = () -> 0;
     private final LockReport report = new LockReport(() -> now.getAsLong());
 
@@ -124,16 +125,14 @@ final class DbCluster implements Cluster {
         return report.exhibits();
     }
 
-    /**
-     * Names the servers that did not run or reach each other: their keys cannot be read, and their transactions keep locks elsewhere. If there
-     * were none, transactions may have waited for each other.
-     */
     @Override
     public StallReason stallReason() {
-        return (from, to) -> {
-            String missing = conditions.withoutQuorum(servers, servers.size(), from, to);
-            return missing == null ? report.reasonBetween(from, to) : missing;
-        };
+        return new RecordedFacts(conditions::facts, report::reasonBetween);
+    }
+
+    /** Each server is needed for its own keys. */
+    private List<String> missingServers(NodeConditions now) {
+        return now.lackOfQuorum(servers, servers.size(), "servers");
     }
 
     /** Returns the locks of transactions that are still held, except those of the last second, and the keys whose replicas differ. */

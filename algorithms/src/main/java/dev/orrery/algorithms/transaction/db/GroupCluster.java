@@ -5,6 +5,7 @@ import dev.orrery.algorithms.raft.group.GroupLeaders;
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.Host;
@@ -65,13 +66,9 @@ final class GroupCluster implements Cluster {
         return leaders.observer();
     }
 
-    /** Names the groups that had no leader. If there were none, transactions may have waited for each other. */
     @Override
     public StallReason stallReason() {
-        return (from, to) -> {
-            String leaderless = leaders.between(from, to);
-            return leaderless == null ? report.reasonBetween(from, to) : leaderless;
-        };
+        return new RecordedFacts(leaders::facts, report::reasonBetween);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.orrery.algorithms.raft.group.GroupLeaders;
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
@@ -83,7 +84,7 @@ public final class TimestampCluster implements Cluster {
     /** Names the groups that had no leader. */
     @Override
     public StallReason stallReason() {
-        return leaders;
+        return new RecordedFacts(leaders::facts);
     }
 
     /** Returns the transactions that still have write intents. */

@@ -89,10 +89,7 @@ final class PeerLocksTest {
             run.until(20 * SECOND);
             assertEquals(before, run.count("acquire", Operation.Outcome.OK), lock.name());
             assertEquals(Outcome.FAIL, run.check("deadlock-free").outcome(), lock.name());
-            assertEquals(
-                    "n5 had been halted since 1s",
-                    String.valueOf(run.cluster.stallReason().between(SECOND, 20 * SECOND))
-                            .replaceAll("since .*s", "since 1s"));
+            assertEquals("from 1s on, n5 did not run", run.cluster.stallReason().between(2 * SECOND, 20 * SECOND));
         }
     }
 

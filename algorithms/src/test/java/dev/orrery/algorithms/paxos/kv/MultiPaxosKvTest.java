@@ -144,10 +144,7 @@ final class MultiPaxosKvTest {
         run.simulation.runUntil(4 * SECOND);
         String reason = run.cluster.stallReason().between(2 * SECOND, 4 * SECOND);
         assertNotNull(reason);
-        assertTrue(
-                reason.matches(
-                        ".*; n1 has not taken part in votes since 1.*s, n2 has not taken part in votes since 1.*s"),
-                reason);
+        assertTrue(reason.contains("n1 was a learner") && reason.contains("n2 was a learner"), reason);
     }
 
     @Test
@@ -161,7 +158,7 @@ final class MultiPaxosKvTest {
         run.simulation.runUntil(3 * SECOND);
         String reason = run.cluster.stallReason().between(1_500 * MS, 3 * SECOND);
         assertNotNull(reason);
-        assertTrue(reason.contains("no leader since") && reason.contains(leader + " was the leader of"), reason);
+        assertTrue(reason.contains("only 1 of 3 acceptors ran"), reason);
     }
 
     @Test
@@ -176,6 +173,6 @@ final class MultiPaxosKvTest {
         run.simulation.runUntil(3 * SECOND);
         String reason = run.cluster.stallReason().between(1_500 * MS, 3 * SECOND);
         assertNotNull(reason);
-        assertTrue(reason.contains("only 3 of 5 servers were running: "), reason);
+        assertTrue(reason.contains("only 3 of 5 acceptors ran"), reason);
     }
 }

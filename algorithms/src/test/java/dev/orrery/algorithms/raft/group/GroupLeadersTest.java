@@ -1,9 +1,11 @@
 package dev.orrery.algorithms.raft.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.Seed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -27,15 +29,19 @@ final class GroupLeadersTest {
     @Test
     void outageIsExplainedByTheGroupsWithoutALeader() {
         GroupLeaders leaders = new GroupLeaders(new Groups(List.of(N1, N2, N3), 2, 2));
-        leaders.began(0, N1, 10 * MS);
-        leaders.began(1, N2, 10 * MS);
-        leaders.down(N1, 50 * MS);
-        leaders.began(0, N2, 90 * MS);
+        Simulation simulation = new Simulation(new Seed(1), SimulationConfig.DEFAULT);
+        simulation.observe(leaders.observer());
+        simulation.at(10 * MS, () -> leaders.changed(0, N1, true));
+        simulation.at(20 * MS, () -> leaders.changed(1, N2, true));
+        simulation.at(50 * MS, () -> leaders.changed(0, N1, false));
+        simulation.at(90 * MS, () -> leaders.changed(0, N2, true));
         // N1 did not know that it was replaced.
-        leaders.ended(0, N1, 95 * MS);
-
-        assertEquals("group 0 (n1, n2) had no leader for 40ms", leaders.between(20 * MS, 200 * MS));
-        assertEquals("group 0 (n1, n2) had no leader for 10ms", leaders.between(20 * MS, 60 * MS));
-        assertNull(leaders.between(100 * MS, 200 * MS));
+        simulation.at(95 * MS, () -> leaders.changed(0, N1, false));
+        simulation.runUntil(200 * MS);
+        assertEquals(
+                List.of(List.of(0L, 10 * MS), List.of(0L, 20 * MS), List.of(50 * MS, 90 * MS)),
+                leaders.facts().stream()
+                        .map(fact -> List.of(fact.from(), fact.until()))
+                        .toList());
     }
 }

@@ -1,6 +1,5 @@
 package dev.orrery.algorithms.raft.kv;
 
-import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -10,13 +9,10 @@ import dev.orrery.algorithms.statemachine.KvRun;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.disk.DiskConfig;
-import dev.orrery.sim.network.Block;
-import dev.orrery.sim.network.LinkCondition;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class RaftStallReasonTest {
@@ -40,22 +36,20 @@ final class RaftStallReasonTest {
         run.simulation.kill(other, CrashPolicy.LOSE_UNSYNCED);
         run.simulation.kill(leader, CrashPolicy.LOSE_UNSYNCED);
         run.simulation.runUntil(3 * SECOND);
-        assertEquals(
-                "no leader since 1s, when " + leader + " was the leader of term 1; only 1 of 3 servers was running: "
-                        + Stream.of(leader, other).sorted().map(NodeId::name).collect(joining(" and "))
-                        + " had been down since 1s",
-                reason(1_100 * MS, 3 * SECOND));
+        assertEquals("from 1s on, only 1 of 3 voters ran", reason(1_100 * MS, 3 * SECOND));
     }
 
     @Test
-    void stallReasonNamesAPausedLeader() {
+    void stallReasonDescribesOnlyTheTimeOfTheOutage() {
         run.simulation.runUntil(SECOND);
-        NodeId leader = run.leader();
-        run.simulation.pause(leader);
-        run.simulation.runUntil(2 * SECOND);
-        assertEquals(
-                leader + " was the leader of term 1; " + leader + " had been paused since 1s",
-                reason(SECOND, 1_150 * MS));
+        run.simulation.partition(run.servers.stream().map(List::of).toList());
+        run.simulation.runUntil(1_050 * MS);
+        run.simulation.healNetwork();
+        run.simulation.runUntil(3 * SECOND);
+        run.servers.forEach(server -> run.simulation.kill(server, CrashPolicy.KEEP));
+        run.simulation.runUntil(4 * SECOND);
+
+        assertEquals("from 1s to 1.05s, fewer than 2 of 3 voters could reach each other", reason(SECOND, 1_050 * MS));
     }
 
     @Test
@@ -65,11 +59,7 @@ final class RaftStallReasonTest {
         same.simulation.runUntil(2 * SECOND);
         String reason = same.cluster.stallReason().between(0, 2 * SECOND);
         assertNotNull(reason);
-        assertTrue(
-                reason.matches(
-                        "no leader since the start; \\d+ elections were started, the last for term \\d+ by n\\d at"
-                                + " .*s"),
-                reason);
+        assertTrue(reason.matches("\\d+ elections were started"), reason);
     }
 
     @Test
@@ -81,55 +71,7 @@ final class RaftStallReasonTest {
         slow.simulation.runUntil(10 * SECOND);
         String reason = slow.cluster.stallReason().between(SECOND, 10 * SECOND);
         assertNotNull(reason);
-        assertTrue(reason.matches("no leader since the start; \\d{2,} elections .*"), reason);
-    }
-
-    @Test
-    void stallReasonDescribesTheTimeOfTheOutage() {
-        run.simulation.runUntil(SECOND);
-        NodeId leader = run.leader();
-        run.simulation.partition(List.of(List.of(leader)));
-        run.simulation.runUntil(1_050 * MS);
-        run.simulation.healNetwork();
-        run.simulation.runUntil(3 * SECOND);
-        run.servers.forEach(server -> run.simulation.kill(server, CrashPolicy.KEEP));
-        run.simulation.runUntil(4 * SECOND);
-        String reason = reason(SECOND, 1_050 * MS);
-        assertTrue(
-                reason.matches(leader + " was the leader of term 1; " + leader + " was partitioned from the majority"),
-                reason);
-    }
-
-    /** The network fault of Cloudflare's outage of November 2020: a leader whose heartbeats still arrive, but no answers to them. */
-    @Test
-    void stallReasonNamesAOneWayPartition() {
-        run.simulation.runUntil(SECOND);
-        NodeId leader = run.leader();
-        List<NodeId> others =
-                run.servers.stream().filter(server -> !server.equals(leader)).toList();
-        run.simulation.impose(
-                new LinkCondition.Cut(Block.DROP), (from, to) -> others.contains(from) && to.equals(leader), "answers");
-        run.simulation.runUntil(3 * SECOND);
-        String reason = reason(1_100 * MS, 3 * SECOND);
-        assertTrue(reason.endsWith("partitioned from the majority"), reason);
-    }
-
-    @Test
-    void stallReasonNamesALeaderWithoutAMajority() {
-        run.simulation.runUntil(SECOND);
-        NodeId leader = run.leader();
-        for (NodeId server : run.servers) {
-            if (!server.equals(leader)) {
-                run.simulation.kill(server, CrashPolicy.LOSE_UNSYNCED);
-            }
-        }
-        run.simulation.runUntil(3 * SECOND);
-        String reason = reason(1_100 * MS, 3 * SECOND);
-        assertTrue(
-                reason.matches(leader
-                        + " was the leader of term 1; only 1 of 3 servers was running: n\\d and"
-                        + " n\\d had been down since 1s"),
-                reason);
+        assertTrue(reason.matches("\\d{2,} elections .*"), reason);
     }
 
     @Test

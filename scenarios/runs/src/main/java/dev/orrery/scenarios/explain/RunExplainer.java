@@ -259,7 +259,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
         }
         return MetricKind.ANSWERED
                 .of(result.requests().counts())
-                .filter(percent -> result.impact().worstFirst().stream().anyMatch(period -> period.missed() > 0))
+                .filter(percent -> result.impact().periods().stream().skip(1).anyMatch(period -> period.missed() > 0))
                 .map(percent ->
                         limit(MetricKind.ANSWERED, Comparison.AT_LEAST, (100 + percent.doubleValue()) / 2, Part.WHOLE));
     }

@@ -20,7 +20,7 @@ final class EarlierResults {
         List<Overlap> overlaps = notices.stream()
                 .map(OVERLAP::matcher)
                 .filter(Matcher::matches)
-                .map(notice -> new Overlap(notice.group(2), notice.group(1) + " overlapped" + notice.group(3)))
+                .map(notice -> new Overlap(notice.group(2), notice.group(1) + " overlapped" + notice.group(3), null))
                 .toList();
         Map<String, String> notGuaranteed = new TreeMap<>();
         checks.stream()

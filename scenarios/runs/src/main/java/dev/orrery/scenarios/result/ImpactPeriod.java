@@ -1,26 +1,32 @@
 package dev.orrery.scenarios.result;
 
+import dev.orrery.sim.check.Fact;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests and outages during a fault and the recovery from it, or at all other times. Times are in virtual nanoseconds.
+ * The requests and outages of a stretch of time in which no fault starts or ends, or of the time without a fault. Before 0.7.0, a period
+ * included the recovery from its faults. Times are in virtual nanoseconds.
  *
- * @param faults the IDs of the faults, several if their effects cannot be separated; empty for the time without a fault
+ * @param faults the IDs of the active and instantaneous faults, or else of the faults that ended at its start; empty for the time without a fault
  * @param kinds the distinct kinds of these faults
- * @param during the kinds of the earlier faults that were still active
+ * @param during the kinds of the active faults that had started earlier
  * @param label a short description, such as {@code partition n1 (leader)}; empty in a sweep
  * @param until the end of the last fault; null if it did not end
- * @param countedUntil the time before which its requests were due, or {@link #END}; null without a fault, and before 0.6.0
+ * @param countedUntil the end of the stretch, or {@link #END}; null without a fault, and before 0.6.0
  * @param effective false for a fault without effect, which has no requests
  * @param p99 null if no request has a latency
  * @param outage the longest outage; null if there was none
- * @param recoveredAfter the time from {@code from} until new requests were served normally; 0 if none failed or was slow, and null if unknown
+ * @param recoveredAfter the time from {@code from} until the harm ended; 0 if there was none, a lower bound if its end is unknown, and null if no request shows either
  * @param parts the requests of each zone or operation, if their success rates or outages differ; empty in a sweep
  * @param zoneOutages the longest outage of each zone that had any, with the keys of {@code parts}; empty in a sweep
+ * @param harm its failed and slow requests; null if it has none and no outage, in a sweep, and before 0.7.0
  */
 public record ImpactPeriod(
         List<String> faults,
@@ -36,27 +42,72 @@ public record ImpactPeriod(
         @Nullable Measured outage,
         @Nullable Measured recoveredAfter,
         Map<String, RequestCounts> parts,
-        Map<String, Measured> zoneOutages) {
+        Map<String, Measured> zoneOutages,
+        @Nullable Harm harm) {
 
     /** The end of the run. */
     public static final long END = -1;
+
+    /** The label of the time without a fault. */
+    public static final String NO_FAULT = "no fault";
+
+    /** The start of the label of a fault that has ended. */
+    public static final String AFTER = "after ";
+
+    /** Returns the period of a fault that had no effect. */
+    public static ImpactPeriod withoutEffect(ExecutedFault fault, String label) {
+        Long until = fault.until() == ExecutedFault.NEVER ? null : (Long) fault.until();
+        return new ImpactPeriod(
+                List.of(fault.id()),
+                List.of(fault.planned().fault().kind()),
+                List.of(),
+                label,
+                fault.at(),
+                until,
+                Objects.requireNonNullElse(until, END),
+                /* effective= */ false,
+                RequestCounts.NONE,
+                null,
+                null,
+                null,
+                Map.of(),
+                Map.of(),
+                null);
+    }
 
     /** Returns the number of requests that did not succeed in time. */
     public long missed() {
         return requests.missed();
     }
 
-    /** Returns whether a fault had an effect, but its requests do not show when clients recovered from it. */
-    public boolean isRecoveryUnknown() {
-        return recoveredAfter == null && effective && !faults.isEmpty();
+    /** Returns the number of slow requests. */
+    public long slow() {
+        return harm == null ? 0 : harm.slow();
     }
 
-    /** Returns the counted time and the faults, such as {@code 5s..9s partition n1 (leader)}. */
-    public String title() {
+    /** Returns whether a fact held between the period's start and the end of its harm. The time without a fault counts from its first harm. */
+    public boolean isHarmedDuring(Fact fact) {
+        return harm != null && fact.overlaps(start(harm), harm.end());
+    }
+
+    /** Returns the time from which facts can explain its harm, in nanoseconds. */
+    public long start(Harm own) {
+        return faults.isEmpty() ? own.first() : Math.min(from, own.first());
+    }
+
+    /** Returns the kinds of its faults, such as {@code kill + pause} or {@code after kill}. */
+    public String kindLabel() {
+        return faults.isEmpty()
+                ? NO_FAULT
+                : (until != null && until <= from ? AFTER : "") + String.join(" + ", new TreeSet<>(kinds));
+    }
+
+    /** Returns its time, such as {@code 5s..9s}; for the time without a fault, its label. */
+    public String span() {
         Long last = countedUntil == null || !effective ? until : countedUntil;
         String end = last == null || last == END
                 ? "..end"
                 : Durations.brief(last).equals(Durations.brief(from)) ? "" : ".." + Durations.brief(last);
-        return faults.isEmpty() ? label : Durations.brief(from) + end + " " + label;
+        return faults.isEmpty() ? label : Durations.brief(from) + end;
     }
 }

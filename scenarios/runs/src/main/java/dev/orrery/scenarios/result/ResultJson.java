@@ -33,7 +33,9 @@ import dev.orrery.scenarios.result.RunResult.Source;
 import dev.orrery.scenarios.result.RunResult.SystemFacts;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.RunResult.Versions;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.latency.LatencyPart;
+import dev.orrery.sim.latency.Wait;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.schedule.Schedule;
@@ -183,7 +185,9 @@ public final class ResultJson {
 
     private static RunDetails details(Keys<RunDetails> keys, RunDetails missing) {
         Codec<Overlap> overlap = object(each -> new Overlap(
-                each.key("role", Overlap::role, TEXT), each.key("description", Overlap::description, TEXT)));
+                each.key("role", Overlap::role, TEXT),
+                each.key("description", Overlap::description, TEXT),
+                each.optional("note", Overlap::note, TEXT)));
         return new RunDetails(
                 keys.key("impact", RunDetails::impact, object(ResultJson::impact), missing.impact()),
                 keys.key("overlaps", RunDetails::overlaps, list(overlap), missing.overlaps()),
@@ -203,7 +207,36 @@ public final class ResultJson {
                 keys.key("operation", ImpactTable::operation, TEXT),
                 keys.key("periods", ImpactTable::periods, list(object(ResultJson::period))),
                 keys.key("atLeastFrom", ImpactTable::atLeastFrom, map(NUMBER)),
-                keys.key("openOutages", ImpactTable::openOutages, list(NUMBER), List.of()));
+                keys.key("openOutages", ImpactTable::openOutages, list(NUMBER), List.of()),
+                keys.key("slowFrom", ImpactTable::slowFrom, NUMBER, 0L),
+                keys.key("facts", ImpactTable::facts, list(object(ResultJson::fact)), List.of()));
+    }
+
+    private static Fact fact(Keys<Fact> keys) {
+        return new Fact(
+                keys.key("from", Fact::from, NUMBER),
+                Objects.requireNonNullElse(
+                        keys.nullable(
+                                "until", fact -> fact.until() == Long.MAX_VALUE ? null : (Long) fact.until(), NUMBER),
+                        Long.MAX_VALUE),
+                keys.key("what", Fact::what, TEXT));
+    }
+
+    private static Harm harm(Keys<Harm> keys) {
+        Codec<WaitShare> share = object(each -> new WaitShare(
+                each.key("kind", WaitShare::kind, Codec.word(Wait.Kind.values(), Wait.Kind::label)),
+                each.key("node", WaitShare::node, TEXT),
+                each.key("role", WaitShare::role, TEXT),
+                each.key("timer", WaitShare::timer, TEXT),
+                each.key("weight", WaitShare::weight, NUMBER)));
+        return new Harm(
+                keys.key("slow", Harm::slow, NUMBER),
+                keys.key("first", Harm::first, NUMBER),
+                keys.key("last", Harm::last, NUMBER),
+                keys.key("end", Harm::end, NUMBER),
+                keys.key("clients", Harm::clients, TEXTS),
+                keys.key("waits", Harm::waits, list(share)),
+                keys.optional("slowParts", Harm::slowParts, object(ResultJson::breakdown)));
     }
 
     private static ImpactPeriod period(Keys<ImpactPeriod> keys) {
@@ -223,7 +256,8 @@ public final class ResultJson {
                 keys.nullable("outage", ImpactPeriod::outage, time),
                 keys.nullable("recoveredAfter", ImpactPeriod::recoveredAfter, time),
                 keys.key("parts", ImpactPeriod::parts, map(REQUEST_COUNTS)),
-                keys.key("zoneOutages", ImpactPeriod::zoneOutages, map(time), Map.of()));
+                keys.key("zoneOutages", ImpactPeriod::zoneOutages, map(time), Map.of()),
+                keys.optional("harm", ImpactPeriod::harm, object(ResultJson::harm)));
     }
 
     private static LatencyBreakdown breakdown(Keys<LatencyBreakdown> keys) {

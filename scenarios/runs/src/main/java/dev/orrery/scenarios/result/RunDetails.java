@@ -64,9 +64,14 @@ public record RunDetails(
                                 && 5 * outage.length() < partial.length());
     }
 
-    /** A time in which several nodes had an exclusive role. */
+    /**
+     * A time in which several nodes had an exclusive role.
+     *
+     * @param note what a check has shown about it; null if nothing
+     */
     @API(status = API.Status.INTERNAL)
-    public record Overlap(String role, String description) {
+    public record Overlap(
+            String role, String description, @Nullable String note) {
         /** Returns the label that goes with the description. */
         public String label() {
             return role.equals("holder") ? "two holders" : "two leaders";

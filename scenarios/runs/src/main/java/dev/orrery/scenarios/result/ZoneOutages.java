@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.result;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,17 +24,21 @@ public final class ZoneOutages {
                         outage.operations()));
     }
 
-    /** Returns the outages of a run, and each zone outage that was noticeably longer than the run's outages at that time. */
+    /** Returns each outage once: those of the run, and then the longest views of single zones that these do not mostly cover. */
     public static List<Outage> andOverall(RunResult result) {
-        Stream<Outage> longer = result.zones().stream()
+        List<Outage> all = new ArrayList<>(result.outages());
+        result.zones().stream()
                 .flatMap(zone -> in(result, zone.zone()))
-                .filter(outage -> result.outages().stream().noneMatch(overall -> covers(overall, outage)));
-        return Stream.concat(result.outages().stream(), longer).toList();
-    }
-
-    private static boolean covers(Outage overall, Outage ofZone) {
-        return overall.from() < ofZone.to()
-                && ofZone.from() < overall.to()
-                && ofZone.length() < overall.length() + ZoneFigures.MIN_OUTAGE_NANOS;
+                .sorted(Comparator.comparingLong(Outage::length).reversed())
+                .forEach(outage -> {
+                    long covered = all.stream()
+                            .mapToLong(other -> Math.max(
+                                    0, Math.min(other.to(), outage.to()) - Math.max(other.from(), outage.from())))
+                            .sum();
+                    if (2 * covered < outage.length()) {
+                        all.add(outage);
+                    }
+                });
+        return all;
     }
 }

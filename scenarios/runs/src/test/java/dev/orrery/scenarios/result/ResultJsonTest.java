@@ -134,7 +134,7 @@ final class ResultJsonTest {
                   "outages": [
                     {"from":10,"to":30,"scope":"key 7","faults":["f1"],"reason":"n2 was down","end":"5ms after f1 ended","operations":[1]}
                   ],
-                  "impact": {"operation":"all","periods":[],"atLeastFrom":{},"openOutages":[]},
+                  "impact": {"operation":"all","periods":[],"atLeastFrom":{},"openOutages":[],"slowFrom":0,"facts":[]},
                   "overlaps": [],
                   "switchedOff": [],
                   "notGuaranteed": {},

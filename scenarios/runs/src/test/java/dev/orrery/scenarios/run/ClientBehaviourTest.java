@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,10 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,8 +59,8 @@ final class ClientBehaviourTest {
         long missed = run("system: {name: load-balancer, options: {proxies: 2}}\nfaults: [{kill: proxy-1, at: 2s}]\n"
                         + "workload: {name: requests, rate: 100/s, driver: {" + driver + "}}")
                 .impact()
-                .worstFirst()
-                .get(0)
+                .periods()
+                .get(1)
                 .missed();
 
         assertTrue(least <= missed && missed <= most, () -> missed + " missed");
@@ -76,7 +73,7 @@ final class ClientBehaviourTest {
                 network: {latency: 30ms}
                 workload: {name: requests, rate: 50/s, driver: {hedging: {delay: 20ms}}}
                 faults: [{stop: proxy-1, at: 2s}]
-                """).impact().worstFirst().get(0).missed());
+                """).impact().periods().get(1).missed());
     }
 
     @Test
@@ -97,37 +94,20 @@ final class ClientBehaviourTest {
             value = {
                 "load-balancing: leader | client-retry | 500",
                 "attempt-timeout: 800ms | attempt-timeout | 800",
-                "attempt-timeout: 1s | workload.timeout | 1000"
+                "attempt-timeout: 1s | '' | 1000"
             })
-    void outageIsSplitAtTheElection(String driver, String setting, long millis) {
+    void failoverLastsUntilTheClientsTimer(String driver, String setting, long millis) {
         RunResult result = run(
                 "system: raft-kv\nfaults: [{kill: leader, at: 2s}]\nworkload: {name: register, rate: 50/s, driver: {"
                         + driver + "}}");
-        Matcher parts = Pattern.compile("(\\d+)ms\\D+(\\d+)ms for '(.*)'$")
-                .matcher(result.outages().get(0).reason());
-
-        assertTrue(parts.find());
-        assertEquals(setting, parts.group(3));
-        assertEquals((double) millis, Double.parseDouble(parts.group(1)) + Double.parseDouble(parts.group(2)), 5);
-        assertEquals((double) millis, result.outages().get(0).length() / (double) MILLI, 10);
-    }
-
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"fail-timeout: 2s | 1s | 2s 4s", "fail-timeout: 2s | 9s | ''", "max-fails: 0 | 1s | ''"})
-    void exclusionIsReportedOnlyForAServerThatIsBack(String option, String downtime, String times) {
-        RunResult result = run(
-                "system: {name: load-balancer, options: {" + option + "}}\nworkload: {name: requests, rate: 2000/s}\n"
-                        + "faults: [{stop: n1, at: 1s, for: " + downtime + "}]");
 
         assertEquals(
-                times,
-                Pattern.compile("[\\d.]+s\\b")
-                        .matcher(result.capacity().remark())
-                        .results()
-                        .map(MatchResult::group)
-                        .collect(Collectors.joining(" ")));
+                setting,
+                requireNonNull(result.impact().periods().get(1).harm())
+                        .waits()
+                        .get(0)
+                        .timer());
+        assertEquals((double) millis, result.outages().get(0).length() / (double) MILLI, 10);
     }
 
     @ParameterizedTest
@@ -187,32 +167,6 @@ final class ClientBehaviourTest {
                         run(LOCK + "faults: [{kill: holder, when: {event: lock-acquired, after: " + delay + "}}]")));
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            10ms | {kill: leader, at: 2s} | true
-            100ms | {pause: holder, at: 2s, for: 3s}, {kill: leader, at: 2s} | false
-            100ms | {pause: holder, at: 2s, for: 3s}, {kill: leader, at: 4s} | false
-            """)
-    void electionIsTimedOnlyIfItExplainsTheOutage(String work, String faults, boolean isTimed) {
-        RunResult result = run(LOCK.replace("100ms", work) + "duration: 10s\nwarm-up: 1s\nfaults: [" + faults + "]", 1);
-
-        assertEquals(isTimed, result.outages().get(0).reason().contains("new leader"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"24s, true", "34s, false"})
-    void rowThatInheritsABacklogSaysSo(String at, boolean inherits) {
-        var rows = run("""
-                system: {name: load-balancer, nodes: 4}
-                cpu: {cores: 2, service-time: 20ms}
-                workload: {name: requests, rate: 200/s, timeout: 2s}
-                duration: 40s
-                faults: [{rolling: {down: 1s, pause: 1s}, at: 5s}, {delay: {by: 30ms, peers: all}, at: %s, for: 3s}]
-                """.formatted(at), 1).impact().periods();
-
-        assertEquals(inherits, rows.get(rows.size() - 1).label().contains("recovering"));
-    }
-
     @Test
     void clientThatOnlyAskedForDeadKeysIsNotCalledDead() {
         assertEquals(
@@ -258,9 +212,6 @@ final class ClientBehaviourTest {
                 duration: 20s
                 faults: [{pause: follower, at: 10s, for: 100ms}]
                 """, 1);
-        var shown = result.impact().shownFor(result.lock());
-
-        assertEquals(List.of("period", "answered", "outage"), shown.cells(1).columns());
-        assertFalse(shown.isNoticeable(shown.periods().get(1)));
+        assertEquals(0, result.impact().periods().get(1).slow());
     }
 }

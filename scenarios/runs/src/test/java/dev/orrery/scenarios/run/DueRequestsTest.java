@@ -385,7 +385,7 @@ class DueRequestsTest {
                         "{disk-full: {target: all}, at: 2s, for: 6s}",
                         "")
                 .result();
-        var parts = result.impact().worstFirst().get(0).parts();
+        var parts = result.impact().periods().get(1).parts();
         assertEquals(
                 requireNonNull(parts.get("read")).decided(),
                 requireNonNull(parts.get("read")).ok());

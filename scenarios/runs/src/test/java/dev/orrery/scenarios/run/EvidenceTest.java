@@ -90,7 +90,7 @@ final class EvidenceTest {
                         "faults: [{pause: {role: leader}, at: 1500ms, for: 2s}]")
                 .outages()
                 .toString();
-        assertTrue(outages.contains("n2 had been paused"), outages);
+        assertTrue(outages.contains("n2 (paused)"), outages);
         assertFalse(outages.contains("pending"), outages);
     }
 

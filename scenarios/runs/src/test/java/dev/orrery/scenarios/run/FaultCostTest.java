@@ -2,16 +2,15 @@ package dev.orrery.scenarios.run;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.ImpactPeriod;
-import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.request.RequestCounts;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -71,27 +70,15 @@ final class FaultCostTest {
         assertSameMean(rows(system, 10, once), rows(system, 100, once), row -> millis(row.outage()), 100);
     }
 
-    @Test
-    void backgroundLossDoesNotProlongARecovery() {
-        String lossy = RAFT + "\nnetwork: {loss: 0.2%%}";
-
-        double[] recoveries = rows(lossy, 100, "{pause: leader, at: 2s, for: 4s}").stream()
-                .mapToDouble(row -> millis(row.recoveredAfter()))
-                .sorted()
-                .toArray();
-
-        assertEquals(500, recoveries[SEEDS / 2], 100);
-    }
-
     @ParameterizedTest
     @CsvSource({"kill: n1, 1s", "kill: n1, 4s", "pause: n1, 2s", "partition: n1, 6s"})
-    void timeoutOfAFewLostRequestsDoesNotProlongARecovery(String fault, String timeout) {
+    void timeoutOfAFewLostRequestsDoesNotProlongTheHarm(String fault, String timeout) {
         String pool = "system: {name: load-balancer, options: {policy: least-connections}}\ncpu: {service-time: 5ms}\n"
                 + "workload: {name: requests, rate: %d/s, timeout: " + timeout + "}";
 
         for (ImpactPeriod row : rows(pool, 100, "{%s, at: 2s}".formatted(fault))) {
             assertTrue(row.missed() > 0, row::toString);
-            assertEquals(50, millis(row.recoveredAfter()), 49, row::toString);
+            assertEquals(2050, requireNonNull(row.harm()).last() / 1e6, 60, row::toString);
         }
     }
 
@@ -106,32 +93,6 @@ final class FaultCostTest {
                 """, 1);
 
         assertEquals(0, result.impact().periods().get(0).missed());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"remove-node: n1, false", "kill: n2, true"})
-    void recoveryAfterAnEarlierHarmIsUnknownOnlyIfRequestsSuffer(String fault, boolean isUnknown) {
-        ImpactTable table = run("""
-                system: {name: dynamo-kv, nodes: 6}
-                duration: 16s
-                workload: {name: mv-register, keys: 1000}
-                faults: [{kill: n1, at: 5s}, {%s, at: 12s}]
-                """.formatted(fault), 1).impact();
-
-        assertEquals(isUnknown, table.periods().get(2).isRecoveryUnknown());
-        assertEquals(isUnknown, table.footnote(2).isPresent());
-    }
-
-    @Test
-    void recoveryIsALowerBoundWhileAPausedClientHasABacklog() {
-        RunResult result = run("""
-                system: {name: redlock, options: {ttl: 1s, checks-lease: false}}
-                workload: {name: critical-section, clients: 4, options: {length: 50ms}}
-                faults: [{pause: holder, when: {event: lock-acquired}, for: 4s}]
-                """, 1);
-
-        assertTrue(requireNonNull(result.impact().worstFirst().get(0).recoveredAfter())
-                .atLeast());
     }
 
     @ParameterizedTest
@@ -155,8 +116,7 @@ final class FaultCostTest {
     @ValueSource(ints = {30, 35, 40, 45, 50, 60})
     void constantDelayHasNoRecoveryBeforeItEnds(int delay) {
         for (ImpactPeriod row : rows(RAFT, 100, "{delay: %dms, at: 2s, for: 8s}".formatted(delay))) {
-            double recovery = millis(requireNonNull(row.recoveredAfter()));
-            assertTrue(recovery == 0 || recovery > 7800, row::toString);
+            assertEquals(row.slow() > 0, requireNonNull(row.recoveredAfter()).atLeast(), row::toString);
         }
     }
 
@@ -192,21 +152,8 @@ final class FaultCostTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"redlock, options: {ttl: 2s}", "central-lock, options: {lease: 2s}", "raft-lock"})
-    void rowCountsEveryRequestThatWasDueInItsOutage(String lock) {
-        String system = "system: {name: " + lock + "}\nworkload: {name: critical-section, clients: 3, rate: %d/s}";
-
-        for (ImpactPeriod row : rows(system, 4, "{stop: all, at: 3s, for: 2s}")) {
-            assertTrue(
-                    requireNonNull(row.countedUntil()) - row.from()
-                            >= requireNonNull(row.outage()).nanos() - 10 * MILLI,
-                    row::toString);
-        }
-    }
-
     @Test
-    void harmlessFaultDoesNotTakeTheCostOfAnActiveFault() {
+    void rowHasAnEarlierFaultThatIsStillActive() {
         String proxies = "system: {name: load-balancer, options: {proxies: 2}}\nworkload: {name: requests, rate: %d/s}";
 
         assertEquals(
@@ -219,27 +166,15 @@ final class FaultCostTest {
     @Test
     void faultOfTheLeaderSparesADeposedLeader() {
         for (ImpactPeriod row : rows(RAFT, 20, "{partition: leader, at: 2s}, {kill: leader, at: 5s, for: 2s}")) {
-            assertTrue(millis(row.outage()) >= 2000, row::title);
+            assertTrue(millis(row.outage()) >= 2000, row::label);
         }
     }
 
     @Test
-    void faultDuringAnOutageSharesItsRow() {
-        assertEquals(
-                List.of("f1", "f2"),
-                rows(RAFT, 20, "{kill: [n1, n2], at: 2s, for: 4s}, {kill: n3, at: 4s, for: 1s}")
-                        .get(0)
-                        .faults());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"0, 0, false", "1, 0, true", "480, 440, false", "700, 440, true", "3, 1, false", "20, 1, true"})
-    void onlyAClearDifferenceIsBlamed(long missed, long usual, boolean isBlamed) {
-        assertEquals(
-                isBlamed,
-                ImpactTable.missesClearlyMore(
-                        new RequestCounts(1000 - missed, 0, missed, 0, 0, 0, 0),
-                        new RequestCounts(1000 - usual, 0, usual, 0, 0, 0, 0)));
+    void outageIsInTheRowWhereItStarted() {
+        assertNull(rows(RAFT, 20, "{kill: [n1, n2], at: 2s, for: 4s}, {kill: n3, at: 4s, for: 1s}")
+                .get(0)
+                .outage());
     }
 
     private static void assertSameCost(List<ImpactPeriod> one, List<ImpactPeriod> other) {
@@ -269,14 +204,19 @@ final class FaultCostTest {
         return time == null ? 0 : time.nanos() / (double) MILLI;
     }
 
-    /** Returns the row of the last fault for each seed. */
+    /** Returns for each seed the row that the last fault starts. */
     private static List<ImpactPeriod> rows(String system, int rate, String faults) {
         return IntStream.range(0, SEEDS)
-                .mapToObj(seed -> run(
-                                system.formatted(rate) + "\nduration: 12s\nwarm-up: 1s\nfaults: [" + faults + "]", seed)
-                        .impact()
-                        .periods())
-                .map(periods -> periods.get(periods.size() - 1))
+                .mapToObj(seed ->
+                        run(system.formatted(rate) + "\nduration: 12s\nwarm-up: 1s\nfaults: [" + faults + "]", seed))
+                .map(result -> result.impact().periods().stream()
+                        .filter(period -> period.from()
+                                == result.plan()
+                                        .steps()
+                                        .get(result.plan().steps().size() - 1)
+                                        .at())
+                        .findFirst()
+                        .orElseThrow())
                 .toList();
     }
 

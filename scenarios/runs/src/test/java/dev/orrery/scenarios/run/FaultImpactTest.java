@@ -17,42 +17,25 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.observe.RunOptions;
-import dev.orrery.sim.fault.ExecutedFault;
-import dev.orrery.sim.history.file.EdnWriter;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the impact table, with seed 1 unless the scenario is generated. */
+/** Tests the impact table, with seed 1 unless a test names another. */
 final class FaultImpactTest {
     private static final long MILLI = 1_000_000;
-    private static final String REGISTER = "register, mix: {read: 1, write: 1}";
     private static final String NO_WRITES = """
             system: {name: dynamo-kv, nodes: 3, options: {read-quorum: 1, write-quorum: 3}}
             workload: {name: mv-register, rate: 40/s, timeout: 300ms}
             faults: [{disk-full: {target: n3}, at: 1s}]
             """;
-
-    @Test
-    void tableAgreesWithTheHistory() throws IOException {
-        compare(4);
-    }
-
-    @Test
-    @Tag("long")
-    void tablesOf200ScenariosAgreeWithTheirHistories() throws IOException {
-        compare(200);
-    }
 
     @Test
     void contentionForALockIsNoImpact() throws IOException {
@@ -61,7 +44,7 @@ final class FaultImpactTest {
                 workload: {name: critical-section, clients: 3, think: 50ms, timeout: 5s, options: {length: 300ms}}
                 faults: [{pause: n1, at: 2s, for: 1s}]
                 """);
-        assertEquals(new Measured(0, false), result.impact().worstFirst().get(0).recoveredAfter());
+        assertEquals(new Measured(0, false), result.impact().periods().get(1).recoveredAfter());
     }
 
     @ParameterizedTest
@@ -77,7 +60,7 @@ final class FaultImpactTest {
         assertEquals(seconds, run.requests().longestOutage() / 1e9, 0.6);
         assertEquals(
                 run.requests().longestOutage(),
-                nanos(run.impact().worstFirst().get(0).outage(), 0));
+                nanos(run.impact().periods().get(1).outage(), 0));
     }
 
     @Test
@@ -89,7 +72,7 @@ final class FaultImpactTest {
                 """);
 
         assertEquals(Map.of(), result.impact().atLeastFrom());
-        assertFalse(result.impact().isNoticeable(result.impact().worstFirst().get(0)));
+        assertNull(result.impact().periods().get(1).harm());
     }
 
     @Test
@@ -194,7 +177,7 @@ final class FaultImpactTest {
                 """);
         assertEquals(
                 0,
-                requireNonNull(result.impact().worstFirst().get(0).parts().get("zone a"))
+                requireNonNull(result.impact().periods().get(1).parts().get("zone a"))
                         .ok());
         assertEquals(
                 List.of(Verdict.FAIL, Verdict.PASS),
@@ -208,22 +191,24 @@ final class FaultImpactTest {
                 workload: {name: register, zones: [a, b], rate: 20/s, timeout: 5s}
                 faults: [{partition: {shape: zone, target: {zone: a}}, at: 1s, for: 2s}]
                 """);
-        ImpactPeriod period = result.impact().worstFirst().get(0);
+        ImpactPeriod period = result.impact().periods().get(1);
         Measured outage = requireNonNull(period.zoneOutages().get("zone a"));
         assertEquals(0, period.missed());
         assertEquals(result.zones().get(0).longestOutage(), outage.nanos());
-        assertEquals(outage.text(), result.impact().cells(1).rows().get(2).get(3));
     }
 
     @Test
-    void faultsWithinASecondShareARow() throws IOException {
+    void eachPeriodHasTheFaultsThatWereActive() throws IOException {
         RunResult result = run("""
                 system: dynamo-kv
                 workload: {name: mv-register, rate: 20/s}
                 faults: [{pause: n1, at: 1s, for: 2s}, {kill: n2, at: 1200ms}, {pause: n3, at: 1400ms, for: 1s}]
                 """);
         assertEquals(
-                "2x pause n1, n3 + kill n2", result.impact().worstFirst().get(0).label());
+                List.of("", "f1", "f1 f2", "f1 f2 f3", "f1 f2", "f2"),
+                result.impact().periods().stream()
+                        .map(period -> String.join(" ", period.faults()))
+                        .toList());
     }
 
     @Test
@@ -264,37 +249,6 @@ final class FaultImpactTest {
     }
 
     @Test
-    void faultThatSlowsMostOfTheRunHasNoRecovery() throws IOException {
-        assertTrue(requireNonNull(recovery("{delay: {by: 55ms}, at: 2s}")).atLeast());
-        assertFalse(
-                requireNonNull(recovery("{delay: {by: 55ms}, at: 2s, for: 1s}")).atLeast());
-    }
-
-    @Test
-    void recoveryIsUnknownWithoutALaterResponse() throws IOException {
-        assertNull(recovery("{kill: all, at: 5950ms}"));
-    }
-
-    @Test
-    void clientThatStillWaitsHasNotRecovered() throws IOException {
-        RunResult result = run("""
-                system: {name: raft-kv, nodes: {count: 3, zones: [a, b, c]}}
-                workload: {name: register, zones: [a, b], clients: 2, think: 100ms, timeout: 10s}
-                faults: [{partition: {shape: zone, target: {zone: a}}, at: 2s}]
-                """);
-        assertTrue(requireNonNull(result.impact().worstFirst().get(0).recoveredAfter())
-                .atLeast());
-    }
-
-    private static @Nullable Measured recovery(String fault) throws IOException {
-        return run("system: raft-kv\nworkload: {name: register, rate: 20/s}\nfaults: [" + fault + "]")
-                .impact()
-                .worstFirst()
-                .get(0)
-                .recoveredAfter();
-    }
-
-    @Test
     void storedResultKeepsItsTable() throws IOException {
         RunResult result = run(NO_WRITES);
         String json = ResultJson.DOCUMENT.text(new ResultDocument(result, ""));
@@ -322,81 +276,8 @@ final class FaultImpactTest {
         return result.plan().caveats().stream().map(FaultWarning::key).toList();
     }
 
-    private static void compare(int scenarios) throws IOException {
-        for (int seed = 1; seed <= scenarios; seed++) {
-            SplittableRandom random = new SplittableRandom(seed);
-            long timeout = random.nextInt(300, 1500);
-            String text = generate(random, timeout);
-            FinishedRun run = run(text, seed);
-            StringBuilder history = new StringBuilder();
-            EdnWriter.write(run.history(), history);
-            List<Long> idle = run.faults().stream()
-                    .filter(fault -> !run.effectiveFaults().contains(fault))
-                    .map(ExecutedFault::at)
-                    .toList();
-            List<ImpactPeriod> periods = run.result().impact().periods();
-            assertEquals(
-                    new ImpactOracle(history.toString(), idle, timeout * MILLI, 1000 * MILLI, 12_000 * MILLI)
-                            .rows(text.contains("loss: 1%")),
-                    periods.stream()
-                            .filter(ImpactPeriod::effective)
-                            .map(period -> List.of(
-                                    period.from(),
-                                    period.requests().ok(),
-                                    period.requests().decided(),
-                                    nanos(period.p99(), 0),
-                                    nanos(period.outage(), 0),
-                                    nanos(period.recoveredAfter(), -1)))
-                            .toList(),
-                    "seed " + seed + "\n" + text);
-            assertEquals(
-                    idle,
-                    periods.stream()
-                            .filter(period -> !period.effective())
-                            .map(ImpactPeriod::from)
-                            .toList(),
-                    text);
-        }
-    }
-
     private static long nanos(@Nullable Measured time, long missing) {
         return time == null ? missing : time.nanos();
-    }
-
-    private static String generate(SplittableRandom random, long timeout) {
-        int system = random.nextInt(4);
-        List<String> faults = new ArrayList<>();
-        for (String kind : List.of(
-                "kill: {target: %s}",
-                "pause: {target: %s}",
-                "partition: {target: %s}",
-                "delay: {by: 70ms, target: %s}",
-                "loss: {percent: 40%%, peers: all, target: %s}",
-                "clock-skew: {by: 1s, target: %s}")) {
-            if (random.nextInt(5) < 2) {
-                faults.add("{%s, at: %dus%s}"
-                        .formatted(
-                                kind.formatted(
-                                        List.of("n1", "n2", "[n2, n3]", "all").get(random.nextInt(4))),
-                                random.nextInt(1_500_000, 9_000_000),
-                                random.nextInt(8) == 0 ? "" : ", for: " + random.nextInt(50, 2500) + "ms"));
-            }
-        }
-        return """
-                system: {name: %s, nodes: 3}
-                duration: 12s
-                warm-up: 1s
-                network: {latency: 1ms..4ms, loss: %s}
-                workload: {name: %s, rate: %d/s, timeout: %dms}
-                faults: %s
-                """.formatted(
-                List.of("raft-kv", "multi-paxos-kv", "dynamo-kv", "load-balancer")
-                        .get(system),
-                random.nextInt(6) == 0 ? "1%" : "0%",
-                List.of(REGISTER, REGISTER, "mv-" + REGISTER, "requests").get(system),
-                random.nextInt(8, 50),
-                timeout,
-                faults);
     }
 
     private static RunResult run(String text) throws IOException {

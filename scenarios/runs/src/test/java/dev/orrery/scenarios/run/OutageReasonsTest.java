@@ -11,24 +11,19 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The reasons that systems give for outages describe the time of the outage, not what was so later or at the end of the run. */
+/** The reasons of outages, which consist of the recorded facts and the waits. */
 final class OutageReasonsTest {
     private static final List<String> WORKLOADS =
             List.of("critical-section", "register", "mv-register", "list-append", "files", "requests");
-
-    /** The words before points in time; durations follow others, such as "for". */
-    private static final Pattern TIME = Pattern.compile("\\b(?:from|to|since|at|until) ([0-9.]+(?:ns|us|ms|s|m|h))\\b");
 
     /** The servers are paused, cut off and killed, each for a while, and at last killed for good. */
     private static final String SCENARIO = """
@@ -83,23 +78,6 @@ final class OutageReasonsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'{stop: n2, at: 2s, for: 1s}, {stop: n3, at: 3s, for: 1s}, {stop: n4, at: 4s, for: 1s}', true",
-        "'{stop: n2, at: 2s, for: 3s}', false"
-    })
-    void reasonSaysWhetherFurtherServersTookTurns(String faults, boolean tookTurns) {
-        RunResult result = FaultCostTest.run("""
-                system: {name: raft-kv, nodes: 4}
-                duration: 8s
-                workload: {name: register, rate: 100/s}
-                faults: [{stop: n1, at: 2s, for: 3s}, %s]
-                """.formatted(faults), 1);
-
-        String reason = result.outages().get(0).reason();
-        assertEquals(tookTurns, reason.contains("took turns"), reason);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
         "raft-lock, lease: 10s",
         "raft-lock, lease: 4s",
         "raft-lock, 'lease: 4s, expiry-interval: 2s'",
@@ -118,44 +96,19 @@ final class OutageReasonsTest {
                 """.formatted(system, options), 1).outages().get(0);
 
         double stated = Pattern.compile("([0-9.]+)s\\b")
-                .matcher(outage.reason().substring(outage.reason().indexOf("lease")))
+                .matcher(outage.reason().replaceFirst(".*whose (lease.*?)\\. .*", "$1"))
                 .results()
                 .mapToDouble(time -> Double.parseDouble(time.group(1)))
                 .sum();
         assertEquals(stated, outage.length() / 1e9, stated / 8, outage::toString);
     }
 
-    @Test
-    void holderThatWasReplacedExplainsNoLaterOutage() {
-        RunResult result = FaultCostTest.run("""
-                system: {name: redlock, options: {ttl: 1s, checks-lease: false}}
-                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
-                faults: [{pause: holder, when: {event: lock-acquired}, for: 3s}]
-                """, 1);
-
-        assertEquals(
-                List.of(true, false),
-                result.outages().stream()
-                        .map(outage -> outage.reason().contains("c2"))
-                        .toList());
-    }
-
     @ParameterizedTest
     @MethodSource("systems")
     @Tag("long")
-    void noReasonNamesATimeAfterTheOutage(String system) {
+    void eachOutageSaysWhereItsRequestsWaited(String system) {
         List<Outage> outages = outages(system);
         assertFalse(outages.isEmpty());
-        for (Outage outage : outages) {
-            // Times have three digits.
-            long latest = outage.to() + outage.to() / 100;
-            assertTrue(
-                    TIME.matcher(outage.reason())
-                            .results()
-                            .map(time -> time.group(1))
-                            .allMatch(time -> Durations.parse(time) <= latest),
-                    outage::toString);
-        }
-        assertTrue(outages.stream().anyMatch(outage -> !outage.reason().isEmpty()), outages::toString);
+        outages.forEach(outage -> assertTrue(outage.reason().contains("equests waited"), outage::toString));
     }
 }

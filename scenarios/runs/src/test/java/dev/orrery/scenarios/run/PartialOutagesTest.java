@@ -9,7 +9,9 @@ import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.WaitShare;
 import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
@@ -110,25 +112,18 @@ final class PartialOutagesTest {
             value = {"n1, n2 | ", "n1, n2, n3 | ", "n1, n2, n3, n4 | ", "n1 | r: 3, w: 3"})
     @Tag("slow")
     void keySpaceWithoutAQuorumPredictsTheFailures(String stopped, String options) {
-        Outage outage = partial(RING.formatted(options == null ? "" : options, 100)
-                + "faults: [{stop: [%s], at: 2s, for: 12s}]".formatted(stopped));
+        FinishedRun run = run(
+                RING.formatted(options == null ? "" : options, 100)
+                        + "faults: [{stop: [%s], at: 2s, for: 12s}]".formatted(stopped),
+                1);
 
-        assertEquals(number("(\\d+)%", outage.scope()), number("(\\d+)% of the key space", outage.reason()), 5);
-    }
-
-    /** Two servers can handle 200 requests per second. */
-    @ParameterizedTest
-    @CsvSource({"stop, 280, true", "pause, 100, false", "kill, 100, false"})
-    void overloadIsNamedOnlyAboveTheCapacity(String fault, int rate, boolean isNamed) {
-        RunResult result = run(POOL.formatted("", rate) + CPU + "faults: [{%s: [n1, n2], at: 2s}]".formatted(fault), 1)
-                .result();
-
+        // The retries of the last second's requests succeed.
         assertEquals(
-                List.of(isNamed),
-                Stream.concat(result.outages().stream(), result.details().partialOutages().stream())
-                        .map(outage -> outage.reason().contains("overloaded"))
-                        .distinct()
-                        .toList());
+                percentMissed(due(run, 2 * SECOND, 13 * SECOND)),
+                number(
+                        "(\\d+)% of the key space",
+                        run.result().impact().facts().get(0).what()),
+                5);
     }
 
     @ParameterizedTest
@@ -166,32 +161,49 @@ final class PartialOutagesTest {
                 result.outages().stream().map(result.details()::isChanceGap).toList());
     }
 
-    @Test
-    void countOfRunningServersAgreesWithTheirList() {
-        String faults =
-                "faults: [{stop: n1, at: 1s, for: 9s}, {stop: n2, at: 3s, for: 9s}, {stop: n3, at: 6s, for: 9s}]";
-        String reason = partial(RING.formatted("", 100) + faults).reason();
-
-        assertEquals(List.of(3, 3), List.of(number("only (\\d) of 6", reason), number("these (\\d)", reason)));
-    }
-
+    /** nginx skips a server until the full second after {@code fail-timeout}. After a power loss, only the restart reveals the failure. */
     @ParameterizedTest
-    @CsvSource({"retries: 3, true", "retries: 0, false"})
-    void burstIsNamedOnlyIfItWasRetried(String options, boolean isNamed) {
-        RunResult result = run(POOL.formatted(options, 280) + CPU + "faults: [{kill: n1, at: 2s, for: 5s}]", 1)
+    @CsvSource({"stop, round-robin, 13", "kill, round-robin, 15", "kill, least-connections, 15", "pause, round-robin, 0"
+    })
+    void exclusionOfAServerIsRecorded(String fault, String policy, int until) {
+        RunResult result = run(
+                        POOL.formatted("policy: " + policy, 200)
+                                + CPU
+                                + "faults: [{%s: n1, at: 2s, for: 2s}]".formatted(fault),
+                        1)
                 .result();
-
         assertEquals(
-                isNamed,
-                result.outages().stream().anyMatch(outage -> outage.reason().contains("retried")));
+                until,
+                result.impact().facts().stream()
+                                .filter(fact -> fact.what().contains("excluded n1"))
+                                .mapToLong(Fact::until)
+                                .sum()
+                        / 1e9,
+                0.05);
     }
 
     @Test
     void partitionedServerCountsAsAMissingReplica() {
-        String reason = partial(RING.formatted("", 100) + "faults: [{stop: n1, at: 2s}, {partition: n5, at: 2s}]")
+        String stopped = partial(RING.formatted("", 100) + "faults: [{stop: [n1, n5], at: 2s}]")
                 .reason();
+        String cutOff = partial(RING.formatted("", 100) + "faults: [{stop: n1, at: 2s}, {partition: n5, at: 2s}]")
+                .reason();
+        assertEquals(number("(\\d+)% of the key space", stopped), number("(\\d+)% of the key space", cutOff));
+    }
 
-        assertEquals(List.of(5, 2), List.of(number("n(\\d) was partitioned", reason), number("these (\\d)", reason)));
+    /** Two servers can handle 200 requests per second. */
+    @ParameterizedTest
+    @CsvSource({"stop, 280, n3, n4", "pause, 100, n1, n2", "kill, 100, n1, n2"})
+    void requestsWaitAtTheRemainingServersOnlyAboveTheirCapacity(String fault, int rate, String one, String other) {
+        RunResult result = run(POOL.formatted("", rate) + CPU + "faults: [{%s: [n1, n2], at: 2s}]".formatted(fault), 1)
+                .result();
+        assertEquals(
+                List.of(one, other),
+                requireNonNull(result.impact().periods().get(1).harm()).waits().stream()
+                        .limit(2)
+                        .map(WaitShare::node)
+                        .sorted()
+                        .toList());
     }
 
     @Test
@@ -215,23 +227,6 @@ final class PartialOutagesTest {
         Outage outage = partial(POOL.formatted(options, 40) + "faults: [{%s: n1, at: 2s, for: 5s}]".formatted(fault));
 
         assertTrue(outage.reason().contains(setting), outage::reason);
-    }
-
-    /** nginx skips a server until the full second after {@code fail-timeout}. After a power loss, only the restart reveals the failure. */
-    @ParameterizedTest
-    @CsvSource({"stop, round-robin, 13", "kill, round-robin, 15", "kill, least-connections, 15", "pause, round-robin, 0"
-    })
-    void exclusionOfAServerThatIsBackIsNamed(String fault, String policy, int until) {
-        String remark = run(
-                        POOL.formatted("policy: " + policy, 200)
-                                + CPU
-                                + "faults: [{%s: n1, at: 2s, for: 2s}]".formatted(fault),
-                        1)
-                .result()
-                .capacity()
-                .remark();
-
-        assertEquals(until, remark.contains("excluded") ? number("n1 from 4s to (\\d+)s", remark) : 0);
     }
 
     @ParameterizedTest

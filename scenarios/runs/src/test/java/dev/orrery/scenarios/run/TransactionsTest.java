@@ -13,6 +13,7 @@ import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,7 +134,7 @@ final class TransactionsTest {
             delimiter = ';',
             value = {
                 "{name: raft-txn, nodes: 3}; [{kill: {target: {nodes: [n1, n2]}, restart-after: 10s}, at: 1s}];"
-                        + " group 0 \\(n1, n2, n3\\) had no leader for .*",
+                        + " group 0 \\(n1, n2, n3\\) had no leader",
                 "{name: lock-db, nodes: 9, options: {deadlock: no-wait, range-locks: table}}; [];"
                         + " [0-9]+ transactions were aborted, most because of: conflict"
             })
@@ -151,7 +152,7 @@ final class TransactionsTest {
         RunResult result = Runs.run(Subject.of(scenario, text), new Seed(1), RunOptions.DEFAULT)
                 .result();
         String found = result.outages().get(result.outages().size() - 1).reason();
-        assertTrue(found.matches(reason), found);
+        assertTrue(Pattern.compile(reason).matcher(found).find(), found);
     }
 
     @Test

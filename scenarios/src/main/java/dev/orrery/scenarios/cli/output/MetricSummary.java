@@ -4,6 +4,8 @@ import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.BackendTable;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.reports.wording.ImpactReport;
+import dev.orrery.reports.wording.ImpactRow;
 import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.AttemptFigures;
@@ -13,21 +15,17 @@ import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
-import dev.orrery.scenarios.result.Measured;
-import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Extent;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneFigures;
-import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,10 +41,6 @@ final class MetricSummary {
 
     /** The maximum number of rows in the table of a load balancer's servers. */
     private static final int MAX_BACKENDS = 12;
-
-    private static final int MAX_OUTAGES = 10;
-    private static final long LONG_OUTAGE_NANOS = 1_000_000_000;
-    private static final int MAX_PERIODS = 6;
 
     private static final String INDENT = TextLayout.INDENT;
 
@@ -67,15 +61,8 @@ final class MetricSummary {
 
     static List<String> lines(RunResult result, StatusSymbols symbols, boolean verbose) {
         MetricSummary summary = new MetricSummary(result, symbols);
-        boolean hasTable = !result.impact().worstFirst().isEmpty();
-        if (hasTable) {
-            summary.addImpact(verbose ? Integer.MAX_VALUE : MAX_PERIODS);
-        }
-        boolean isBrief = !verbose
-                && hasTable
-                && result.outcome().expected()
-                && result.impact().worstFirst().get(0).missed() == 0;
-        summary.addOutages(verbose ? MAX_OUTAGES : 1, isBrief);
+        boolean hasTable = result.impact().periods().size() > 1;
+        summary.addImpact(new ImpactReport(result, verbose ? ImpactReport.Size.ALL : ImpactReport.Size.BRIEF));
         // The verdict of a passed run names them.
         if (result.outcome().verdict() != Verdict.PASS) {
             RunWording.unrecovered(result).ifPresent(words -> summary.addFigure("unrecovered", words));
@@ -97,61 +84,30 @@ final class MetricSummary {
         return summary.lines;
     }
 
-    private void addImpact(int maxPeriods) {
-        ImpactTable impact = result.impact().shownFor(result.lock());
-        Table table = impact.cells(maxPeriods);
-        lines.addAll(TextLayout.table(table.columns(), table.rows(), 1));
-        impact.footnote(maxPeriods).ifPresent(note -> lines.add(INDENT + note));
-        int omitted = impact.worstFirst().size() - maxPeriods;
-        if (omitted > 0) {
-            lines.add(INDENT + "and " + Format.count(omitted, "period") + " with less impact (-v lists all)");
+    private void addImpact(ImpactReport report) {
+        report.table().ifPresent(table -> {
+            lines.addAll(TextLayout.table(table.columns(), table.rows(), 1));
+            report.legend().forEach(line -> lines.add(INDENT + symbols.faint(line)));
+        });
+        for (ImpactRow row : report.harmed()) {
+            List<String> waits = new ArrayList<>(report.waits(row));
+            if (row.periods().size() > 1 && !waits.isEmpty()) {
+                // Its name is long.
+                waits.add(0, "");
+            }
+            TextLayout.addField(lines, row.name() + ":", waits);
         }
-    }
-
-    /** Adds the longest outages and partial outages. A brief outage has only the last fact of its reason, because the table shows its fault. */
-    private void addOutages(int max, boolean isBrief) {
-        List<Outage> partial = RunWording.partialOutages(result, Integer.MAX_VALUE);
-        List<Outage> total = ZoneOutages.andOverall(result).stream()
-                .sorted(Comparator.comparingLong(Outage::length).reversed())
-                .toList();
-        Stream.concat(
-                        partial.stream().limit(max),
-                        total.stream()
-                                .limit(max)
-                                .filter(outage -> max > 1 || !result.details().isChanceGap(outage)))
-                .sorted(Comparator.comparingLong(Outage::from))
-                .forEach(outage -> {
-                    String length = result.impact().outage(outage.length()).text();
-                    List<String> facts = outage.reason().isEmpty()
-                            ? List.of()
-                            : List.of(outage.reason().split("; ", -1));
-                    if (partial.contains(outage)) {
-                        addFigure("degraded", RunWording.partial(outage) + RunWording.faults(result, outage));
-                    } else if (!isBrief) {
-                        addFigure("unavailable", length + RunWording.circumstances(result, outage));
-                    } else if (!facts.isEmpty()) {
-                        addFigure("unavailable", length + ": " + facts.get(facts.size() - 1));
-                    }
-                    facts.stream().filter(fact -> !isBrief).forEach(fact -> addFigure("", fact));
-                });
-        List<Measured> others = Stream.concat(
-                        partial.stream().skip(max), total.stream().skip(max))
-                .map(outage -> result.impact().outage(outage.length()))
-                .toList();
-        long longest = others.stream().mapToLong(Measured::nanos).max().orElse(0);
-        if (longest >= LONG_OUTAGE_NANOS) {
+        lines.replaceAll(String::stripTrailing);
+        TextLayout.addField(lines, "recorded", report.facts());
+        if (!report.outages().isEmpty()) {
             addFigure(
-                    "",
-                    "and " + Format.count(others.size(), "more outage")
-                            + (others.stream().anyMatch(Measured::atLeast)
-                                    ? ", the longest of at least "
-                                    : " of up to ")
-                            + Durations.brief(longest) + (max == 1 ? " (-v lists more)" : ""));
+                    "unavailable",
+                    Stream.concat(report.outages().stream().map(report::describe), report.otherOutages().stream())
+                            .collect(Collectors.joining(", ")));
         }
-    }
-
-    private boolean isNew(String fact) {
-        return lines.stream().noneMatch(line -> line.endsWith(fact));
+        if (report.isCutShort()) {
+            lines.add(INDENT + symbols.faint("-v lists all periods, facts and outages"));
+        }
     }
 
     private void addFigures(boolean isDetailed) {
@@ -217,8 +173,9 @@ final class MetricSummary {
         List<String> peaks = new ArrayList<>();
         for (LoadBalance.Load load : LoadBalance.Load.values()) {
             balance.peak(load)
-                    .ifPresent(
-                            peak -> peaks.add(balance.label(load) + " " + peak.ratio() + "x (" + peak.server() + ")"));
+                    .ifPresent(peak -> peaks.add(
+                            balance.label(load) + (load == LoadBalance.Load.REQUESTS ? " while running " : " ")
+                                    + peak.ratio() + "x (" + peak.server() + ")"));
         }
         return String.join(", ", peaks);
     }
@@ -264,12 +221,9 @@ final class MetricSummary {
                             .map(key -> key.key() + " (" + key.percent() + "% of operations)")
                             .collect(Collectors.joining(", ")));
         }
-        TextLayout.addField(
-                lines,
-                "load",
-                Stream.of(capacity.remark().split("; ", -1))
-                        .filter(fact -> !fact.isEmpty() && isNew(fact))
-                        .toList());
+        if (!capacity.remark().isEmpty()) {
+            addFigure("load", capacity.remark());
+        }
     }
 
     private void addBackends(CapacityFigures capacity) {
@@ -316,11 +270,13 @@ final class MetricSummary {
             }
             addFigure("faults", String.join(", ", counts));
         }
-        result.details().overlaps().forEach(each -> {
-            List<String> facts = List.of(each.description().split("; ", -1));
-            addFigure(each.label(), facts.get(0));
-            facts.stream().skip(1).forEach(fact -> addFigure("", fact));
-        });
+        result.details()
+                .overlaps()
+                .forEach(each -> TextLayout.addField(
+                        lines,
+                        each.label(),
+                        Stream.concat(Stream.of(each.description()), Stream.ofNullable(each.note()))
+                                .toList()));
         addSome("not fired", plan.skipped());
         if (verbose) {
             addSome("held back", plan.heldBack());

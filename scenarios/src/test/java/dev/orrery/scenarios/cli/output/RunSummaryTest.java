@@ -78,7 +78,7 @@ final class RunSummaryTest {
                 List.of(
                         "  ✓ op-latency.p99  210ms, limit < 500ms",
                         "      unknown outcomes can meet this limit; use 'answered' to limit them",
-                        "  unavailable 412ms starting at 10s; ended 2ms after n2 became leader",
+                        "  unavailable 412ms starting at 10s",
                         "  requests    4,000 due: 3,871 ok (96.78%), 52 failed, 77 unknown",
                         "  latency     p50 8.6ms  p99 210ms  p99.9 1.02s  max 1.02s",
                         "  goals       leader-changed 3x, snapshot-installed not seen",

@@ -16,6 +16,8 @@ import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Availability;
 import dev.orrery.sim.check.Convergence;
 import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.RecordedFacts;
+import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.node.NodeId;
@@ -23,6 +25,7 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** The verdict on a {@link WorkloadRun}. */
 final class WorkloadJudge implements Judge {
@@ -57,6 +60,9 @@ final class WorkloadJudge implements Judge {
         if (heal != null) {
             WaitingRequests selection = WaitingRequests.of(played);
             List<Request> waiting = selection.of(ledger);
+            // The check runs on another thread, which must not access the simulation.
+            BiFunction<Long, Long, RecordedFacts> facts = setup.facts();
+            StallReason reason = (from, to) -> facts.apply(from, to).inLines(from, to);
             checks.add(verdicts.after(
                     heal,
                     StandingCheck.AVAILABILITY,
@@ -64,7 +70,7 @@ final class WorkloadJudge implements Judge {
                             heal.at(),
                             heal.convergeWithin(),
                             now,
-                            setup.stallReason(),
+                            reason,
                             waiting,
                             servesAll() ? selection.withoutLostRaces(waiting) : List.of())));
             if (scenario.system().provider().converges()) {

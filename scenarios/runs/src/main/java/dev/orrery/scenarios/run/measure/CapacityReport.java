@@ -86,7 +86,7 @@ public final class CapacityReport {
 
     public CapacityFigures figures(RequestLedger ledger, Cluster cluster) {
         return new CapacityFigures(
-                NoticeableOutages.facts(remark(), cluster.lateReturns()),
+                remark(),
                 warmUpRemark(ledger),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),

@@ -1,30 +1,26 @@
 package dev.orrery.scenarios.run.measure;
 
+import dev.orrery.scenarios.result.Harm;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
-import dev.orrery.scenarios.result.NodeReports.RoleChange;
-import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.scenarios.result.ZoneFigures;
-import dev.orrery.scenarios.run.measure.FaultPeriods.Period;
+import dev.orrery.scenarios.run.measure.Stretches.Stretch;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.RunSetup;
-import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.Fact;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.fault.ExecutedFault;
-import dev.orrery.sim.fault.LinkFault;
-import dev.orrery.sim.fault.Links;
-import dev.orrery.sim.fault.NetworkFault;
 import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Outages.Outage;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.request.RequestLedger;
-import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.system.LockStep;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,65 +29,263 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The calculation of a run's {@link ImpactTable}. Times are in virtual nanoseconds. */
 public final class FaultImpact {
-
     /** The difference in percentage points from which zones or operations are listed separately. */
     private static final int MIN_SPREAD = 20;
 
-    private static final int MAX_NAMES = 3;
+    /** The number of requests from which a percentage counts. */
+    static final int MIN_REQUESTS = 10;
 
-    /** The length from which a label lists no further kind of fault. */
-    private static final int MAX_LABEL = 40;
+    /** The number of consecutive successes whose mean can be the usual latency. */
+    private static final int USUAL_REQUESTS = 20;
 
+    private static final int MAX_CLIENTS = 3;
     private static final String ZONE = "zone ";
 
     private final PlayedRun played;
     private final RunSetup setup;
     private final MeasuredRequests metrics;
+    private final Stretches stretches;
     private final String operation;
 
     /** The name that thresholds have for the operation. */
     private final String f;
 
+    private final long slowFrom;
     private final Set<Long> openOutages = new TreeSet<>();
+
+    /** A stretch, or the time without a fault, with what its clients saw. */
+    private record Row(
+            Stretch stretch, List<Request> requests, List<Outage> outages, Map<String, Measured> zoneOutages) {
+        /** Returns the active and instantaneous faults, or else the faults that it follows. */
+        List<ExecutedFault> faults() {
+            return Stream.concat(
+                            stretch.active().stream(),
+                            stretch.ended().stream()
+                                    .filter(fault -> stretch.active().isEmpty() || fault.at() == stretch.from()))
+                    .toList();
+        }
+    }
 
     public FaultImpact(PlayedRun played, MeasuredRequests metrics) {
         this.played = played;
         setup = played.setup();
         this.metrics = metrics;
-
+        stretches = metrics.stretches();
         operation = metrics.mainOperation();
         f = MeasuredRequests.thresholdName(operation);
+        slowFrom = Math.max(
+                Outages.MIN_NANOS,
+                Outages.MIN_MEDIANS
+                        * usualLatency(metrics.ledger().only(Request::succeeded).all()));
+    }
+
+    /** Returns the lowest mean of consecutive successes. A median of the whole run would hide a slowdown that lasts for most of it. */
+    private static long usualLatency(List<Request> successes) {
+        int size = Math.min(USUAL_REQUESTS, successes.size());
+        long lowest = size == 0 ? 0 : Long.MAX_VALUE;
+        long sum = 0;
+        for (int i = 0; i < successes.size(); i++) {
+            sum += Math.max(0, successes.get(i).serviceTime()) / size;
+            if ((i + 1) % size == 0) {
+                lowest = Math.min(lowest, sum);
+                sum = 0;
+            }
+        }
+        return lowest;
     }
 
     public ImpactTable table() {
         if (metrics.ledger().all().isEmpty()) {
             return ImpactTable.NONE;
         }
-        List<Outage> outages = metrics.noticeableOutages();
-        FaultPeriods periods = new FaultPeriods(metrics, outages, setup.scenario());
-        outages.forEach(outage -> add(periods.of(outage), outage));
+        List<ImpactPeriod> periods =
+                new ArrayList<>(rows().stream().map(this::period).toList());
+        Map<String, String> idle = setup.faults().withoutEffect();
+        setup.faults().executed().stream()
+                .filter(fault -> idle.containsKey(fault.id())
+                        && fault.at() < setup.simulation().now())
+                .forEach(fault ->
+                        periods.add(ImpactPeriod.withoutEffect(fault, label(fault.at() - 1, List.of(fault)))));
+        periods.sort(Comparator.comparingLong(ImpactPeriod::from));
+        return new ImpactTable(operation, periods, atLeastFrom(), List.copyOf(openOutages), slowFrom, facts(periods));
+    }
+
+    /** Returns the time without a fault, and then the stretches. The former includes each harmless stretch that follows a fault's end. */
+    private List<Row> rows() {
+        List<List<Request>> divided = stretches.divide(metrics.ledger().all());
+        List<Row> rows = new ArrayList<>();
+        for (Stretch stretch : stretches.all) {
+            rows.add(new Row(stretch, divided.get(rows.size()), new ArrayList<>(), new TreeMap<>()));
+        }
+        metrics.noticeableOutages()
+                .forEach(outage -> rows.get(indexOf(outage)).outages().add(outage));
         for (String zone :
                 setup.options().reports() ? setup.simulation().history().zones() : List.<String>of()) {
             MeasuredRequests ofZone = metrics.inZone(zone);
             for (Outage outage : ofZone.noticeableOutages()) {
-                Period period = periods.of(outage);
-                Measured length = length(outage, ofZone);
-                period.zoneOutages.merge(ZONE + zone, length, FaultImpact::longer);
-                extendRecovery(period, period.from, outage, length);
+                rows.get(indexOf(outage)).zoneOutages().merge(ZONE + zone, length(outage, ofZone), FaultImpact::longer);
             }
         }
-        List<ImpactPeriod> rows = new ArrayList<>(List.of(row(periods.withoutFault, true)));
-        periods.all.forEach(period -> rows.add(row(period, true)));
-        Map<String, String> idle = setup.faults().withoutEffect();
-        setup.faults().executed().stream()
-                .filter(fault -> idle.containsKey(fault.id()))
-                .forEach(fault -> rows.add(row(new Period().add(fault), false)));
-        rows.sort(Comparator.comparingLong(ImpactPeriod::from));
-        return new ImpactTable(operation, rows, atLeastFrom(), List.copyOf(openOutages));
+        List<Row> kept = new ArrayList<>(rows.subList(0, 1));
+        for (Row row : rows.subList(1, rows.size())) {
+            if (row.faults().stream()
+                            .allMatch(fault -> fault.at() < fault.activeUntil()
+                                    && fault.activeUntil() <= row.stretch().from())
+                    && row.outages().isEmpty()
+                    && row.zoneOutages().isEmpty()
+                    && row.requests().stream().noneMatch(this::isHarmed)) {
+                kept.get(0).requests().addAll(row.requests());
+            } else {
+                kept.add(row);
+            }
+        }
+        return kept;
+    }
+
+    /** An outage starts with the last response, which can be shortly before a fault. */
+    private int indexOf(Outage outage) {
+        return stretches.of(outage.from(), outage.from() + Math.min(slowFrom, outage.length() / 2));
+    }
+
+    /** A request with a longer timeout is meant to wait, and so is a contender for a lock once it has asked. */
+    private boolean isHarmed(Request request) {
+        if (request.count() == 0 || request.arrivedAt() < metrics.ledger().from() || request.missed()) {
+            return request.count() > 0
+                    && request.arrivedAt() >= metrics.ledger().from();
+        }
+        return request.latency() - request.workNanos() >= slowFrom
+                && request.timeout() <= setup.scenario().workload().timeout()
+                && (metrics.lockStep(request.name()) != LockStep.ACQUIRE
+                        || request.sentAt() - request.dueAt() >= slowFrom);
+    }
+
+    private ImpactPeriod period(Row row) {
+        RequestLedger ledger = metrics.ledger().with(row.requests());
+        List<ExecutedFault> faults = row.faults();
+        long from = row.stretch().from();
+        Measured outage = row.outages().stream()
+                .map(each -> length(each, metrics))
+                .reduce(FaultImpact::longer)
+                .orElse(null);
+        List<Request> harmed = ledger.only(this::isHarmed).due();
+        long until = faults.stream().mapToLong(ExecutedFault::activeUntil).max().orElse(Long.MAX_VALUE);
+        boolean isReported = setup.options().reports();
+        return new ImpactPeriod(
+                faults.stream().map(ExecutedFault::id).toList(),
+                kinds(faults.stream()),
+                kinds(row.stretch().active().stream().filter(fault -> fault.at() < from)),
+                label(from, faults),
+                from,
+                until == Long.MAX_VALUE ? null : until,
+                faults.isEmpty()
+                        ? null
+                        : (Long)
+                                (row.stretch().until() == Long.MAX_VALUE
+                                        ? ImpactPeriod.END
+                                        : row.stretch().until()),
+                /* effective= */ true,
+                ledger.counts(),
+                p99(ledger),
+                outage,
+                faults.isEmpty() ? null : recovery(row, harmed),
+                isReported ? parts(row, outage, ledger) : Map.of(),
+                row.zoneOutages(),
+                isReported ? harm(row, harmed) : null);
+    }
+
+    private String label(long time, List<ExecutedFault> faults) {
+        return setup.options().reports() ? new FaultLabels(played).at(time, faults) : "";
+    }
+
+    /**
+     * Returns the time until the harm ended, which is a lower bound unless its end was seen; null without harm or a success. While a fault
+     * lasts, only a response that ends an outage of all zones shows an end, because the last of many scattered slow requests is chance.
+     */
+    private @Nullable Measured recovery(Row row, List<Request> harmed) {
+        long from = row.stretch().from();
+        long lastHarm = harmed.stream().mapToLong(Request::dueAt).max().orElse(-1);
+        Outage outage =
+                row.outages().isEmpty() ? null : row.outages().get(row.outages().size() - 1);
+        long ofZones = row.zoneOutages().values().stream()
+                .mapToLong(Measured::nanos)
+                .max()
+                .orElse(0);
+        if (ofZones >= (outage == null ? 0 : outage.length()) + ZoneFigures.MIN_OUTAGE_NANOS) {
+            return new Measured(ofZones, true);
+        }
+        if (outage != null && lastHarm <= outage.to()) {
+            return new Measured(outage.to() - Math.min(outage.from(), from), !outage.answered());
+        }
+        boolean isConfirmed = (harmed.isEmpty() || row.stretch().active().isEmpty())
+                && row.requests().stream().anyMatch(request -> request.succeeded() && request.dueAt() > lastHarm);
+        return isConfirmed || !harmed.isEmpty() ? new Measured(Math.max(0, lastHarm - from), !isConfirmed) : null;
+    }
+
+    private @Nullable Harm harm(Row row, List<Request> harmed) {
+        List<Outage> outages = row.outages();
+        if (harmed.isEmpty() && outages.isEmpty()) {
+            return null;
+        }
+        long outagesEnd =
+                outages.isEmpty() ? 0 : outages.get(outages.size() - 1).to();
+        List<Request> slow =
+                harmed.stream().filter(request -> !request.missed()).toList();
+        List<String> clients = clients(harmed);
+        return new Harm(
+                slow.stream().mapToLong(Request::count).sum(),
+                harmed.stream()
+                        .mapToLong(Request::dueAt)
+                        .min()
+                        .orElseGet(() -> outages.get(0).from()),
+                harmed.stream().mapToLong(Request::dueAt).max().orElse(outagesEnd),
+                harmed.stream().mapToLong(Request::endedAt).reduce(outagesEnd, Math::max),
+                clients.size() <= Math.min(MAX_CLIENTS, harmed.size() / 2)
+                                && clients.size() < clients(row.requests()).size()
+                        ? clients
+                        : List.of(),
+                new RequestWaits(setup)
+                        .shares(
+                                harmed.isEmpty()
+                                        ? outages.stream()
+                                                .flatMap(outage -> metrics.during(outage).stream())
+                                                .distinct()
+                                                .toList()
+                                        : harmed),
+                new LatencySplit(slow.stream().filter(Request::succeeded).toList(), List.of(), setup.latencyParts())
+                        .mean());
+    }
+
+    private List<String> clients(List<Request> requests) {
+        return requests.stream()
+                .map(Request::client)
+                .distinct()
+                .map(setup.faults()::principal)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the system's facts of the whole run, and what else was recorded while requests failed or were slow. */
+    private List<Fact> facts(List<ImpactPeriod> periods) {
+        if (!setup.options().reports()) {
+            return List.of();
+        }
+        RecordedFacts system = setup.systemFacts();
+        Set<Fact> facts = new LinkedHashSet<>(system.facts().get());
+        for (ImpactPeriod period : periods) {
+            Harm harm = period.harm();
+            if (harm != null) {
+                facts.addAll(setup.terms().facts(period.start(harm), harm.end(), metrics.faults()));
+                Stream.ofNullable(system.further().between(harm.first(), harm.end()))
+                        .forEach(reason -> facts.add(new Fact(harm.first(), harm.end(), reason)));
+            }
+        }
+        return facts.stream().sorted(Comparator.comparingLong(Fact::from)).toList();
     }
 
     /** A sweep needs only the main operation. */
@@ -103,25 +297,6 @@ public final class FaultImpact {
                         .orElse(Map.of());
     }
 
-    private void add(Period period, Outage outage) {
-        Measured length = length(outage, metrics);
-        period.longestOutage = longer(period.longestOutage, length);
-        // An outage starts with the last response, which can be shortly before its fault.
-        extendRecovery(period, Math.min(period.from, outage.from()), outage, length);
-    }
-
-    private static void extendRecovery(Period period, long start, Outage outage, Measured length) {
-        Measured recovery = period.recovery;
-        long untilItsEnd = outage.to() - start;
-        if (recovery != null && untilItsEnd >= recovery.nanos()) {
-            // If a success ended it, only its start is uncertain.
-            boolean isEndOpen = length.atLeast()
-                    && period.requests.stream()
-                            .noneMatch(request -> request.succeeded() && request.endedAt() == outage.to());
-            period.recovery = new Measured(untilItsEnd, recovery.atLeast() || isEndOpen);
-        }
-    }
-
     private Measured length(Outage outage, MeasuredRequests seenBy) {
         Measured length = seenBy.measured(outage);
         if (length.atLeast()) {
@@ -130,31 +305,8 @@ public final class FaultImpact {
         return length;
     }
 
-    private static Measured longer(@Nullable Measured known, Measured other) {
-        return known != null && known.nanos() >= other.nanos() ? known : other;
-    }
-
-    private ImpactPeriod row(Period period, boolean effective) {
-        RequestLedger ledger = metrics.ledger().with(period.requests);
-        Map<String, RequestCounts> parts = setup.options().reports() ? parts(period, ledger) : Map.of();
-
-        return new ImpactPeriod(
-                period.faults.stream().map(ExecutedFault::id).toList(),
-                kinds(period.faults),
-                kinds(period.during),
-                setup.options().reports() ? label(period) : "",
-                period.from,
-                period.faults.isEmpty() || period.until == Long.MAX_VALUE ? null : period.until,
-                period.faults.isEmpty()
-                        ? null
-                        : (Long) (period.reach == Long.MAX_VALUE ? ImpactPeriod.END : period.reach),
-                effective,
-                ledger.counts(),
-                p99(ledger),
-                period.longestOutage,
-                period.recovery,
-                parts,
-                period.zoneOutages);
+    private static Measured longer(Measured one, Measured other) {
+        return one.nanos() >= other.nanos() ? one : other;
     }
 
     private @Nullable Measured p99(RequestLedger ledger) {
@@ -167,15 +319,14 @@ public final class FaultImpact {
     }
 
     /** Returns the requests by zone if the zones fared differently, or else by operation if the operations did. */
-    private Map<String, RequestCounts> parts(Period period, RequestLedger ledger) {
-        if (period.zoneOutages.isEmpty() && period.requests.stream().noneMatch(Request::missed)) {
+    private Map<String, RequestCounts> parts(Row row, @Nullable Measured longest, RequestLedger ledger) {
+        if (row.zoneOutages().isEmpty() && row.requests().stream().noneMatch(Request::missed)) {
             return Map.of();
         }
-        long noticeable =
-                (period.longestOutage == null ? 0 : period.longestOutage.nanos()) + ZoneFigures.MIN_OUTAGE_NANOS;
+        long noticeable = (longest == null ? 0 : longest.nanos()) + ZoneFigures.MIN_OUTAGE_NANOS;
         Map<String, RequestCounts> zones =
                 counts(ledger, request -> ZONE + setup.simulation().history().zoneOf(request.client()));
-        if (differ(zones) || period.zoneOutages.values().stream().anyMatch(outage -> outage.nanos() >= noticeable)) {
+        if (differ(zones) || row.zoneOutages().values().stream().anyMatch(outage -> outage.nanos() >= noticeable)) {
             return zones;
         }
         // The steps of a sequence count as one request, so they have no separate success rates.
@@ -194,107 +345,30 @@ public final class FaultImpact {
 
     private static boolean differ(Map<String, RequestCounts> counts) {
         List<RequestCounts> byShare = counts.values().stream()
-                .filter(each -> each.decided() >= FaultPeriods.MIN_REQUESTS)
+                .filter(each -> each.decided() >= MIN_REQUESTS)
                 .sorted(Comparator.comparingLong(FaultImpact::percentOk))
                 .toList();
         if (byShare.isEmpty()) {
             return false;
         }
         RequestCounts best = byShare.get(byShare.size() - 1);
-        return percentOk(best) - percentOk(byShare.get(0)) >= MIN_SPREAD
-                && ImpactTable.missesClearlyMore(byShare.get(0), best);
+        return percentOk(best) - percentOk(byShare.get(0)) >= MIN_SPREAD && missesClearlyMore(byShare.get(0), best);
+    }
+
+    /** Returns whether the odds of a missed request are more than twice the usual odds, and three standard deviations above them. */
+    static boolean missesClearlyMore(RequestCounts requests, RequestCounts usual) {
+        double missed = requests.missed();
+        double usualShare = usual.missed() / (double) Math.max(1, usual.decided());
+        double expected = usualShare * requests.decided();
+        return missed * (1 - usualShare) > 2 * usualShare * requests.ok()
+                && missed > expected + 3 * Math.sqrt(expected * (1 - usualShare));
     }
 
     private static long percentOk(RequestCounts counts) {
         return 100 * counts.ok() / counts.decided();
     }
 
-    private static List<String> kinds(List<ExecutedFault> faults) {
-        return faults.stream()
-                .map(fault -> fault.planned().fault().kind())
-                .distinct()
-                .toList();
-    }
-
-    private String label(Period period) {
-        String end = Durations.brief(period.until);
-        boolean differs = period.from < period.until
-                && period.until != period.reach
-                && !end.equals(Durations.brief(period.reach));
-        String during = kinds(period.during).size() == 1
-                ? kinds(period.during).get(0) + " " + targets(period.during, /* hasRoles= */ false)
-                : Counted.first(MAX_NAMES, kinds(period.during));
-        return label(period.faults)
-                + (!differs ? "" : period.until == Long.MAX_VALUE ? " until the end" : " (ended " + end + ")")
-                + (period.during.isEmpty() ? "" : ", during " + during.strip())
-                + (period.inheritsBacklog && period.during.isEmpty() ? ", while still recovering" : "")
-                + (period.isInterrupted ? ", except later rows" : "");
-    }
-
-    /** Returns whether a fault impairs only links between servers, which is the default. */
-    private boolean sparesClients(ExecutedFault fault) {
-        return fault.planned().fault().action() instanceof LinkFault link
-                && link.links().peers() == Links.Peers.SERVERS
-                && !played.clients().isEmpty()
-                && Collections.disjoint(fault.nodes(), played.clients());
-    }
-
-    /** Lists as many kinds of fault as fit, each with its targets. */
-    private String label(List<ExecutedFault> faults) {
-        StringBuilder label = new StringBuilder();
-        int omitted = faults.size();
-        Map<String, List<ExecutedFault>> groups = new LinkedHashMap<>();
-        Function<ExecutedFault, String> time = fault ->
-                fault.at() - faults.get(0).at() < FaultPeriods.QUIET ? "" : " at " + Durations.brief(fault.at());
-        faults.forEach(fault -> groups.computeIfAbsent(
-                        fault.planned().fault().kind() + time.apply(fault), first -> new ArrayList<>())
-                .add(fault));
-        for (List<ExecutedFault> same : groups.values()) {
-            String kind = kinds(same).get(0);
-            String words = ((same.size() == 1 ? "" : same.size() + "x ") + kind + " " + targets(same, same.size() == 1))
-                            .strip()
-                    + (same.stream().allMatch(this::sparesClients) ? " between servers" : "")
-                    + time.apply(same.get(0));
-            if (label.length() > 0 && label.length() + words.length() > MAX_LABEL) {
-                return label + " + " + omitted + " more";
-            }
-            label.append(label.length() == 0 ? "" : " + ").append(words);
-            omitted -= same.size();
-        }
-        return faults.isEmpty() ? "no fault" : label.toString();
-    }
-
-    /** Lists the nodes that faults hit. Roles change between faults, so only a single fault shows them. */
-    private String targets(List<ExecutedFault> faults, boolean hasRoles) {
-        Set<String> nodes = new LinkedHashSet<>();
-        for (ExecutedFault fault : faults) {
-            List<List<String>> groups =
-                    fault.planned().fault().action() instanceof NetworkFault.Partition cut ? cut.groups() : List.of();
-            // A node on both sides of a partition loses no link.
-            fault.nodes().stream()
-                    .filter(node -> groups.size() != 2 || !groups.get(1).contains(node.name()))
-                    .forEach(node -> nodes.add(node.name() + (hasRoles ? role(node.name(), fault.at()) : "")));
-        }
-        return nodes.size() > MAX_NAMES ? nodes.size() + " nodes" : String.join(", ", nodes);
-    }
-
-    /** Returns a suffix for a node that had an exclusive role, such as leader, when a fault hit it. */
-    private String role(String node, long time) {
-        if (setup.scenario()
-                .system()
-                .resource()
-                .filter(resource -> resource.name().equals(node))
-                .isPresent()) {
-            return " (resource)";
-        }
-        String suffix = "";
-        for (RoleChange change : setup.reports().roles()) {
-            if (change.at() <= time && change.node().equals(node)) {
-                suffix = RoleRank.of(change.role()) == RoleRank.FIRST
-                        ? " (" + change.role() + ")"
-                        : change.at() < time ? "" : suffix;
-            }
-        }
-        return suffix;
+    private static List<String> kinds(Stream<ExecutedFault> faults) {
+        return faults.map(fault -> fault.planned().fault().kind()).distinct().toList();
     }
 }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run.measure;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.latency.LatencyPart;
+import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request;
 import java.math.BigInteger;
 import java.util.Arrays;
@@ -42,6 +43,14 @@ record LatencySplit(List<Request> succeeded, List<Request> sent, IntFunction<lon
                 split("p50", all.p50(), closest(succeeded, all.p50())),
                 split("p99", all.p99(), closest(succeeded, all.p99())),
                 split(LatencyBreakdown.MEAN, all.mean(), succeeded));
+    }
+
+    /** Splits the mean; null if no successful operation has known parts. */
+    @Nullable
+    LatencyBreakdown mean() {
+        return succeeded.stream().allMatch(request -> partsOf.apply(request.index()) == null)
+                ? null
+                : split(LatencyBreakdown.MEAN, LatencyDistribution.of(succeeded).mean(), succeeded);
     }
 
     private static List<Request> closest(List<Request> operations, long nanos) {

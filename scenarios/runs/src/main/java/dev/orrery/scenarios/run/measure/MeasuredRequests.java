@@ -23,6 +23,7 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.LockStep;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +54,7 @@ public class MeasuredRequests {
 
     // Thresholds and the impact table share these values.
     private @Nullable List<Request> waitingRequests;
+    private @Nullable List<Request> stalled;
     private @Nullable List<Outages.Outage> gaps;
     private @Nullable NavigableSet<Long> failureTimes;
     private long unusualWait;
@@ -137,12 +139,48 @@ public class MeasuredRequests {
         return waiting.faults;
     }
 
+    Stretches stretches() {
+        return waiting.stretches;
+    }
+
+    /** Returns the requests that waited during an outage, and failed or took long enough to have recorded waits. */
+    List<Request> during(Outages.Outage outage) {
+        if (stalled == null) {
+            stalled = ledger.only(
+                            request -> request.missed() || request.latency() - request.workNanos() >= Outages.MIN_NANOS)
+                    .sent();
+        }
+        return stalled.stream()
+                .filter(request -> request.sentAt() < outage.to() && request.endedAt() > outage.from())
+                .toList();
+    }
+
     private List<Outages.Outage> gaps() {
         if (gaps == null) {
-            gaps = Outages.between(waiting(), ledger.from(), ledger.until());
+            gaps = ofAllClients(Outages.between(waiting(), ledger.from(), ledger.until()));
             addFailingWork(gaps);
         }
         return gaps;
+    }
+
+    /** Replaces each gap in which only {@link CutOffClients} waited by the short waits of the other clients. */
+    private List<Outages.Outage> ofAllClients(List<Outages.Outage> all) {
+        List<Request> others = waiting.withoutCutOffClients(waiting());
+        if (others.isEmpty()) {
+            return all;
+        }
+        List<Outages.Outage> ofOthers = Outages.between(others, ledger.from(), ledger.until());
+        List<Outages.Outage> kept = new ArrayList<>();
+        int next = 0;
+        for (Outages.Outage gap : all) {
+            int first = next;
+            while (next < ofOthers.size() && ofOthers.get(next).to() <= gap.to()) {
+                next++;
+            }
+            long longest = Outages.longest(ofOthers.subList(first, next));
+            kept.addAll(longest >= SECOND || isUnusuallyLong(longest) ? List.of(gap) : ofOthers.subList(first, next));
+        }
+        return kept;
     }
 
     /** A lock is also unavailable while its holders' work fails, although they acquire it. That joins the gaps between these acquisitions. */

@@ -7,7 +7,6 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.schedule.Schedule;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** The servers of a finished run that were busy without a pause while messages waited. Times are in virtual nanoseconds. */
@@ -19,27 +18,14 @@ record Overloads(Simulation simulation, Schedule schedule) {
 
     /** Describes the servers that lost messages or were full for much of the run; empty if there were none. */
     String inRun() {
-        long end = simulation.now();
-        return describe(
-                usage -> usage.lostMessages() > 0 || 100 * full(usage, 0, end) >= OVERLOADED_PERCENT * end, 0, end);
-    }
-
-    /** Describes the servers that were full for most of an outage, or else of the second before it; empty if there were none. */
-    String around(long from, long to) {
-        String during = describe(usage -> 2 * full(usage, from, to) > to - from, from, to);
-        long start = Math.max(0, from - FaultPeriods.QUIET);
-        String before = describe(usage -> 2 * full(usage, start, from) > from - start, start, from);
-        return during.isEmpty() && !before.isEmpty() ? "just before, " + before : during;
-    }
-
-    private String describe(Predicate<CpuUsage> isOverloaded, long from, long to) {
         List<String> names = new ArrayList<>();
         int queue = 0;
         for (NodeId node : simulation.nodes()) {
             CpuUsage usage = simulation.cpuUsage(node);
-            if (usage != null && isOverloaded.test(usage)) {
+            if (usage != null
+                    && (usage.lostMessages() > 0 || 100 * full(usage) >= OVERLOADED_PERCENT * simulation.now())) {
                 names.add(node.name());
-                queue = windows(usage, from, to).map(usage::longestQueue).reduce(queue, Math::max);
+                queue = Math.max(queue, usage.longestQueue());
             }
         }
         // Other schedules hold events back, so queues grow without any load.
@@ -49,17 +35,12 @@ record Overloads(Simulation simulation, Schedule schedule) {
                         + Counted.of(queue, "message") + " waiting for the CPU";
     }
 
-    private long full(CpuUsage usage, long from, long to) {
+    private long full(CpuUsage usage) {
         long width = usage.windowNanos();
-        return windows(usage, from, to)
+        return IntStream.range(0, usage.windows())
                 .filter(i -> usage.longestQueue(i) > 1 && busyPercent(usage, i) >= FULL_PERCENT)
-                .mapToLong(i -> Math.min(to, (i + 1) * width) - Math.max(from, i * width))
+                .mapToLong(i -> Math.min(width, simulation.now() - i * width))
                 .sum();
-    }
-
-    private static IntStream windows(CpuUsage usage, long from, long to) {
-        return IntStream.range(
-                (int) (from / usage.windowNanos()), (int) Math.min(usage.windows(), to / usage.windowNanos() + 1));
     }
 
     int busyPercent(CpuUsage usage, int window) {

@@ -55,6 +55,7 @@ public final class WaitingRequests {
     /** The faults that had an effect. */
     final List<ExecutedFault> faults;
 
+    final Stretches stretches;
     private final long handOverNanos;
     private final RunSetup setup;
     private final Predicate<String> isLongPoll;
@@ -70,6 +71,7 @@ public final class WaitingRequests {
         handOverNanos =
                 handOverNanos(setup.scenario().system(), setup.scenario().workload());
         endedAt = setup.simulation().now();
+        stretches = new Stretches(faults, endedAt);
         for (ExecutedFault fault : faults) {
 
             if (fault.planned().fault().action() instanceof ProcessFault.Pause) {
@@ -134,6 +136,11 @@ public final class WaitingRequests {
             }
         }
         return waiting;
+    }
+
+    /** Omits the waits of the {@link CutOffClients}; empty if there are no such clients. */
+    List<Request> withoutCutOffClients(List<Request> waiting) {
+        return CutOffClients.without(waiting, stretches, setup.faults()::principal);
     }
 
     /** Returns the clients and keys that never succeeded again although others did, judged from a time in nanoseconds on. */

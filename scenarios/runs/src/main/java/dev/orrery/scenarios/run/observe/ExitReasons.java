@@ -30,7 +30,7 @@ public record ExitReasons(List<ProcessExit> exits) implements StallReason {
                 .forEach(exit -> last.put(exit.node(), exit));
         return last.isEmpty()
                 ? null
-                : last.values().stream().map(this::describe).collect(Collectors.joining("; "));
+                : last.values().stream().map(this::describe).collect(Collectors.joining(", and "));
     }
 
     private String describe(ProcessExit exit) {
@@ -38,6 +38,6 @@ public record ExitReasons(List<ProcessExit> exits) implements StallReason {
                 .filter(other -> other.node().equals(exit.node()) && other.at() <= exit.at())
                 .count();
         return exit.node() + " exited at " + Durations.brief(exit.at()) + " " + exit.reason()
-                + (count == 1 ? "" : "; before that, it had exited " + Counted.times(count - 1));
+                + (count == 1 ? "" : " (before that, it had exited " + Counted.times(count - 1) + ")");
     }
 }

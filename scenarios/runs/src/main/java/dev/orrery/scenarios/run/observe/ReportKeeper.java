@@ -4,7 +4,6 @@ import dev.orrery.scenarios.result.Lane;
 import dev.orrery.scenarios.result.NodeReports;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.NodeReports.StateChange;
-import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.metrics.Gauge;
@@ -14,7 +13,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Records the roles and states that nodes report, up to a maximum, and notices when something was left out. */
@@ -26,8 +24,6 @@ public final class ReportKeeper implements Observer {
     static final int MAX_SERIES = 2_000;
 
     private final List<RoleChange> roles = new ArrayList<>();
-    private final Map<RoleChange, Long> firstRequests = new LinkedHashMap<>();
-    private final Map<NodeId, RoleChange> unaskedLeaders = new TreeMap<>();
     private final Map<Watched, StateSeries> series = new LinkedHashMap<>();
     private long rolesLeftOut;
     private boolean seriesLeftOut;
@@ -53,13 +49,8 @@ public final class ReportKeeper implements Observer {
     @Override
     public void role(NodeId node, String role, long at) {
 
-        unaskedLeaders.remove(node);
         if (roles.size() < MAX_ROLE_CHANGES) {
-            RoleChange change = new RoleChange(at, node.name(), role);
-            roles.add(change);
-            if (RoleRank.of(role) == RoleRank.FIRST) {
-                unaskedLeaders.put(node, change);
-            }
+            roles.add(new RoleChange(at, node.name(), role));
         } else {
             rolesLeftOut++;
         }
@@ -80,21 +71,9 @@ public final class ReportKeeper implements Observer {
         known.add(value, at);
     }
 
-    public void requestSent(NodeId server) {
-        RoleChange election = unaskedLeaders.remove(server);
-        if (election != null && simulation != null) {
-            firstRequests.put(election, simulation.now());
-        }
-    }
-
     /** Returns the changes of roles, in the order of time. */
     public List<RoleChange> roles() {
         return roles;
-    }
-
-    /** Returns, by the election of a leader, the time of the first request that a client then sent to it. */
-    public Map<RoleChange, Long> firstRequests() {
-        return firstRequests;
     }
 
     public NodeReports reports() {

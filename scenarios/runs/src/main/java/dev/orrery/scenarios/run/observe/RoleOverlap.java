@@ -37,9 +37,9 @@ public final class RoleOverlap implements Observer {
         /** Describes the overlap. If a check has shown that the leaders' terms differ, it is harmless. */
         public RunDetails.Overlap detail(boolean termsDiffer) {
             String reassurance = termsDiffer && LEADER.contains(role)
-                    ? "; this is safe for writes, because a stale leader has an older term and cannot commit"
-                    : "";
-            return new RunDetails.Overlap(role, describe(" overlapped") + reassurance);
+                    ? "this is safe for writes, because a stale leader has an older term and cannot commit"
+                    : null;
+            return new RunDetails.Overlap(role, describe(" overlapped"), reassurance);
         }
 
         private String describe(String verb) {

@@ -10,6 +10,7 @@ import dev.orrery.scenarios.run.observe.OperationSteps;
 import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.scenarios.run.observe.Recording;
 import dev.orrery.scenarios.run.observe.ReportKeeper;
+import dev.orrery.scenarios.run.observe.RoleTerms;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
@@ -17,7 +18,10 @@ import dev.orrery.sim.Scrutiny;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.check.Check;
+import dev.orrery.sim.check.Fact;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
@@ -28,9 +32,12 @@ import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fixed parts of one run: its simulation, cluster, fault injector and observers. A {@link RunKind} starts the nodes. */
@@ -45,6 +52,7 @@ public final class RunSetup {
 
     private final NoteRecorder notes;
     private final ReportKeeper reports = new ReportKeeper();
+    private final RoleTerms terms = new RoleTerms();
     private final FaultInjector faults;
     private final ProgramOutput log = new ProgramOutput();
     private final OperationSteps operationSteps;
@@ -151,6 +159,7 @@ public final class RunSetup {
 
     private void observe() {
         simulation.observe(cluster.observer());
+        simulation.observe(terms);
         if (options.reports() || !notes.isEmpty()) {
             simulation.observe(notes);
         }
@@ -222,14 +231,29 @@ public final class RunSetup {
         return cluster;
     }
 
-    /** Returns the system's explanation of outages; where it has none, processes that ended themselves. */
-    public StallReason stallReason() {
-        StallReason system = cluster.stallReason();
+    /** Returns what the system has recorded. If it gives no reason for a period, the processes that ended themselves are described. */
+    public RecordedFacts systemFacts() {
+        RecordedFacts system = RecordedFacts.of(cluster.stallReason());
         StallReason exits = new ExitReasons(simulation.exits());
-        return (from, to) -> {
-            String reason = system.between(from, to);
-            return reason == null ? exits.between(from, to) : reason;
-        };
+        return new RecordedFacts(system.facts(), (from, to) -> {
+            String reason = system.further().between(from, to);
+            return reason == null || reason.isEmpty() ? exits.between(from, to) : reason;
+        });
+    }
+
+    /** Returns the facts by the start and end of a period in virtual nanoseconds: those of the system, and the nodes with exclusive roles. */
+    public BiFunction<Long, Long, RecordedFacts> facts() {
+        RecordedFacts system = systemFacts();
+        List<ExecutedFault> effective = faults.effective();
+        return (from, to) -> new RecordedFacts(
+                () -> Stream.concat(system.facts().get().stream(), terms.facts(from, to, effective).stream())
+                        .sorted(Comparator.comparingLong(Fact::from))
+                        .toList(),
+                system.further());
+    }
+
+    public RoleTerms terms() {
+        return terms;
     }
 
     public FaultInjector faults() {

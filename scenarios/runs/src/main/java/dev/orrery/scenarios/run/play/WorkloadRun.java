@@ -127,9 +127,7 @@ public final class WorkloadRun implements RunKind {
                 spec.only(),
                 spec.planned(),
                 new ClientArrival());
-        if (setup.options().reports()) {
-            added.onSend(setup.reports()::requestSent);
-        }
+        added.onSend(server -> setup.terms().requestSent(server, simulation.now()));
         added.ids().forEach(faults::client);
         added.ids().forEach(this::includeInNemesis);
         return added;

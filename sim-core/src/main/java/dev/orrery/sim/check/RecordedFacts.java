@@ -1,0 +1,56 @@
+package dev.orrery.sim.check;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link StallReason} that lists the facts of a period, without choosing among them.
+ *
+ * @param facts returns the facts of the whole run
+ * @param further describes what can only be measured for a given period, such as a number of elections
+ */
+public record RecordedFacts(Supplier<List<Fact>> facts, StallReason further) implements StallReason {
+    /** The maximum number of facts in a reason. */
+    private static final int MAX_FACTS = 6;
+
+    /** Creates a reason that has only facts. */
+    public RecordedFacts(Supplier<List<Fact>> facts) {
+        this(facts, (from, to) -> null);
+    }
+
+    /** Returns any reason in this form. */
+    public static RecordedFacts of(StallReason reason) {
+        return reason instanceof RecordedFacts recorded ? recorded : new RecordedFacts(List::of, reason);
+    }
+
+    @Override
+    public @Nullable String between(long from, long to) {
+        return sentences(Stream.concat(Stream.ofNullable(further.between(from, to)), texts(from, to)));
+    }
+
+    /** Returns the reason with each fact on a further line. Failures are grouped by their first line, and facts differ between runs. */
+    public @Nullable String inLines(long from, long to) {
+        String first = further.between(from, to);
+        String lines = texts(from, to).map(text -> "\n" + text).collect(Collectors.joining());
+        return lines.isEmpty() ? first : Objects.requireNonNullElse(first, "these facts were recorded") + lines;
+    }
+
+    private Stream<String> texts(long from, long to) {
+        List<Fact> all =
+                facts.get().stream().filter(fact -> fact.overlaps(from, to)).toList();
+        return Stream.concat(
+                all.stream().limit(MAX_FACTS).map(Fact::text),
+                Stream.of("there were " + Counted.of(all.size() - MAX_FACTS, "more change"))
+                        .filter(more -> all.size() > MAX_FACTS));
+    }
+
+    /** Joins clauses as sentences, of which the first stays as it is; null if there are none. */
+    public static @Nullable String sentences(Stream<String> clauses) {
+        return clauses.reduce((text, next) -> text + ". " + Character.toUpperCase(next.charAt(0)) + next.substring(1))
+                .orElse(null);
+    }
+}
