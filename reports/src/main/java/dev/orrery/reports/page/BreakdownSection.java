@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.RunResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The section that splits the median, the 99th percentile and the mean latency into their causes. */
 final class BreakdownSection {
@@ -18,10 +19,11 @@ final class BreakdownSection {
     static void write(PageFrame frame, RunResult result) {
         BreakdownPlots.of(result).ifPresent(plot -> {
             Markup page = frame.section("breakdown", plot.title());
-            Section.figure(page, plot);
-            table(page, result);
-            Section.note(
-                    page,
+            frame.beside("", plot, () -> table(page, result));
+            frame.note(BreakdownPlots.parts(result).stream()
+                    .map(part -> part + ": " + LatencyBreakdown.descriptions().get(part))
+                    .collect(Collectors.joining(" ")));
+            frame.note(
                     "The breakdown follows each operation's critical path. A percentile averages the operations whose latency is closest to it, and the mean covers all successful operations after the warm-up.");
         });
     }
@@ -38,8 +40,7 @@ final class BreakdownSection {
             }
         });
         result.breakdown().forEach(column -> table.number(column.statistic(), row -> value(column, row)));
-        table.text("What happened", row -> LatencyBreakdown.descriptions().getOrDefault(row, ""))
-                .write(page);
+        table.write(page);
     }
 
     private static String value(LatencyBreakdown column, String row) {

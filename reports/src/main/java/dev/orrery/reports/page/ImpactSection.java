@@ -36,15 +36,18 @@ final class ImpactSection {
             page.text(hasReasons ? reason(outage) : ".").close();
         }
         report.otherOutages().ifPresent(frame::note);
-        BreakdownPlots.waits(result).ifPresent(frame::chart);
-        report.harmed().stream().filter(row -> !report.waits(row).isEmpty()).forEach(row -> {
-            frame.markup().element("h3", row.title());
-            frame.list(report.waits(row).stream());
-        });
+        BreakdownPlots.waits(result).ifPresent(plot -> frame.beside(plot.title(), plot, () -> waits(frame, report)));
         if (!report.facts().isEmpty()) {
             frame.markup().element("h3", "Recorded facts");
             frame.list(report.facts().stream());
         }
+    }
+
+    private static void waits(PageFrame frame, ImpactReport report) {
+        report.harmed().stream().filter(row -> !report.waits(row).isEmpty()).forEach(row -> {
+            frame.markup().element("h3", row.title());
+            frame.list(report.waits(row).stream());
+        });
     }
 
     private static String reason(Outage outage) {

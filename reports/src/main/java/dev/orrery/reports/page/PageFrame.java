@@ -149,6 +149,18 @@ public final class PageFrame {
         Section.chart(current, plot);
     }
 
+    /** Adds two columns: a chart under its heading, which can be empty, and what an action writes. */
+    void beside(String heading, Plot plot, Runnable right) {
+        current.open("div", "class", "side-by-side").open("div");
+        if (!heading.isEmpty()) {
+            current.element("h3", heading);
+        }
+        Section.figure(current, width -> PlotFigure.of(plot, width), Section.HALF);
+        current.close().open("div");
+        right.run();
+        current.close().close().line();
+    }
+
     /** Adds the charts that have data, in two columns. */
     public void charts(List<Plot> plots) {
         current.open("div", "class", "side-by-side");

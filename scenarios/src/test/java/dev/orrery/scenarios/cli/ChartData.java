@@ -199,6 +199,7 @@ final class ChartData {
             DoubleSummaryStatistics percent = items(result.at("/impact/periods"))
                     .filter(period -> period.has("harm"))
                     .map(period -> items(period.at("/harm/waits")).toList())
+                    .filter(waits -> weight(waits.stream()) > 0)
                     .mapToDouble(waits -> 100
                             * weight(waits.stream()
                                     .filter(wait -> text(wait, "kind").equals(row.get(1))))
