@@ -10,6 +10,7 @@ import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.SearchBudget;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.check.model.Models;
+import dev.orrery.sim.history.ConcurrentTies;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Provenance;
@@ -181,6 +182,11 @@ public record CheckRequest(
             CheckResult result = checker.maker()
                     .check(asked, searchBudget())
                     .check(history, blind ? Witness.NONE : history::placeOf);
+            if (result.outcome() == CheckResult.Outcome.FAIL && HistoryChecker.ordersByRealTime(asked)) {
+                result = ConcurrentTies.of(history)
+                        .map(checker.maker().check(asked, searchBudget())::check)
+                        .orElse(result);
+            }
             boolean mayBegin =
                     initial == null && HistoryChecker.withInitialValues().contains(checker.model());
             Optional<String> advice = mayBegin ? InitialValueHint.advice(history, result) : Optional.empty();

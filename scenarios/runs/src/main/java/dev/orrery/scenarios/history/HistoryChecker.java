@@ -239,6 +239,11 @@ public record HistoryChecker(String model, String description, List<String> leve
                         .orElse(true);
     }
 
+    /** Returns whether a level looks for one order of all operations that agrees with real time. */
+    static boolean ordersByRealTime(String level) {
+        return level.equals(LINEARIZABLE) || (IsolationLevel.named(level).isPresent() && needsRealTime(level));
+    }
+
     /**
      * Returns this model with another initial value. It supports {@code linearizable} only, or all levels of transactions on registers.
      *

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Convergence of a replicated set. A removed element may be missing or present, unless the same client added it again. */
 final class ConvergingSet implements EventualProperty {
@@ -85,10 +86,40 @@ final class ConvergingSet implements EventualProperty {
                                 + ", but elements were still being added: add a final read");
             }
         }
+        Finding vanished = finals.isSettled() ? vanished(finals.reads(), removed.keySet()) : null;
+        if (vanished != null) {
+            return vanished;
+        }
         if (finals.reads().isEmpty() && !adds.isEmpty()) {
             return new Finding.Undecided(finals.areMarked() ? "no final read succeeded" : "the set was never read");
         }
         return new Finding.Kept(held.size());
+    }
+
+    /** Finds an element that a final read returned and a later one did not, which also covers an add with an unknown outcome. */
+    private static @Nullable Finding vanished(List<Interval> reads, Set<Object> removed) {
+        Map<Object, Interval> firstSeen = new LinkedHashMap<>();
+        for (Interval read : reads) {
+            elements(read.operation())
+                    .forEach(element -> firstSeen.merge(
+                            element, read, (one, other) -> one.returned() <= other.returned() ? one : other));
+        }
+        firstSeen.keySet().removeAll(removed);
+        for (Interval read : reads) {
+            Collection<Object> found = elements(read.operation());
+            for (Map.Entry<Object, Interval> seen : firstSeen.entrySet()) {
+                if (seen.getValue().precedes(read) && !found.contains(seen.getKey())) {
+                    return new Finding.Broken(
+                            Anomaly.LOST_VALUE,
+                            "the final " + OperationText.nameAndClient(read.operation()) + " is missing "
+                                    + OperationText.list(List.of(seen.getKey())) + ", although the final "
+                                    + OperationText.nameAndClient(
+                                            seen.getValue().operation()) + " had returned it",
+                            List.of(read.operation(), seen.getValue().operation()));
+                }
+            }
+        }
+        return null;
     }
 
     private static Finding missing(String kind, Operation read, List<Operation> missing) {

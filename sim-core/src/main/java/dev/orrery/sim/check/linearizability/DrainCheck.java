@@ -17,8 +17,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds support for {@code drain} to a check of queues: an operation that dequeues values one by one and returns all of them. Each
- * value is treated as a separate {@code dequeue} with the same invocation and return.
+ * Adds support for {@code drain} to a check of queues: an operation that dequeues values one by one until the queue is empty, and returns all
+ * of them. A history is legal if each drain can do all that just before it returns. It is illegal if that fails even with the dequeues of a
+ * drain in any order, or if nothing overlaps its drains.
  */
 public final class DrainCheck implements HistoryCheck {
     private static final String DRAIN = "drain";
@@ -50,7 +51,32 @@ public final class DrainCheck implements HistoryCheck {
         if (history.operations().stream().noneMatch(DrainCheck::isDrain)) {
             return check.check(history, witness);
         }
-        Expansion expansion = new Expansion(history);
+        CheckResult inOrder = check(history, new Expansion(history, /* isOrdered= */ true));
+        if (inOrder.outcome() != CheckResult.Outcome.FAIL || !hasOverlappingDrain(history)) {
+            return inOrder;
+        }
+        CheckResult inAnyOrder = check(history, new Expansion(history, /* isOrdered= */ false));
+        return inAnyOrder.outcome() != CheckResult.Outcome.PASS
+                ? inAnyOrder
+                : CheckResult.inconclusive(
+                        name(),
+                        "other operations overlap a drain, so the order of its values cannot be checked: record each dequeue, or use the level eventual");
+    }
+
+    private static boolean hasOverlappingDrain(History history) {
+        List<History.Event> events = history.events();
+        for (int i = 0; i < events.size(); i++) {
+            Operation drain = events.get(i).operation();
+            if (events.get(i).invocation()
+                    && isDrain(drain)
+                    && events.get(i + 1).operation().index() != drain.index()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private CheckResult check(History history, Expansion expansion) {
         CheckResult result = check.check(expansion.dequeues);
         if (!(result.certificate() instanceof Explanation explanation)) {
             return new CheckResult(
@@ -79,60 +105,51 @@ public final class DrainCheck implements HistoryCheck {
 
         private final Map<Integer, List<Integer>> copies = new LinkedHashMap<>();
 
-        Expansion(History history) {
+        Expansion(History history, boolean isOrdered) {
             dequeues = history.withoutEvents();
             for (History.Event event : history.events()) {
-                if (event.invocation()) {
-                    invoke(event.operation());
-                } else {
-                    complete(event.operation());
+                Operation operation = event.operation();
+                if (isDrain(operation) && operation.outcome() != Outcome.OK && operation.outcome() != Outcome.FAIL) {
+                    throw new IllegalArgumentException(
+                            "operation " + operation.index()
+                                    + " is a drain of unknown outcome, which cannot be checked: it may have removed any number of values");
+                }
+                List<@Nullable Object> outputs = outputs(operation);
+                List<Integer> made = copies.computeIfAbsent(operation.index(), index -> new ArrayList<>());
+                boolean isAtItsEnd = isOrdered && isDrain(operation);
+                for (int i = 0; i < outputs.size(); i++) {
+                    if (event.invocation() != isAtItsEnd) {
+                        made.add(invoke(operation, isAtItsEnd ? operation.completedAt() : operation.invokedAt()));
+                    }
+                    if (!event.invocation()) {
+                        complete(operation, made.get(i), outputs.get(i));
+                    }
                 }
             }
         }
 
-        private void invoke(Operation operation) {
-            if (isDrain(operation) && operation.outcome() != Outcome.OK && operation.outcome() != Outcome.FAIL) {
-                throw new IllegalArgumentException(
-                        "operation " + operation.index()
-                                + " is a drain of unknown outcome, which cannot be checked: it may have removed any number of values");
-            }
-            List<Integer> made = copies.computeIfAbsent(operation.index(), index -> new ArrayList<>());
-            int count = isDrain(operation) ? values(operation).size() : 1;
-            for (int i = 0; i < count; i++) {
-                made.add(dequeues.invoke(
-                        originals.size(),
-                        operation.client(),
-                        isDrain(operation) ? "dequeue" : operation.f(),
-                        operation.key(),
-                        operation.input(),
-                        operation.invokedAt(),
-                        operation.invokedAt()));
-                originals.add(operation.index());
+        private int invoke(Operation operation, long at) {
+            originals.add(operation.index());
+            String f = isDrain(operation) ? "dequeue" : operation.f();
+            return dequeues.invoke(originals.size(), operation.client(), f, operation.key(), operation.input(), at, at);
+        }
+
+        private void complete(Operation operation, int copy, @Nullable Object output) {
+            switch (operation.outcome()) {
+                case OK -> dequeues.ok(copy, output, operation.completedAt());
+                case FAIL -> dequeues.fail(copy, String.valueOf(operation.error()), operation.completedAt());
+                case INFO, OPEN -> dequeues.info(copy, String.valueOf(operation.error()), operation.completedAt());
             }
         }
 
-        private void complete(Operation operation) {
-            List<?> values = isDrain(operation) ? values(operation) : List.of();
-            List<Integer> made = copies.getOrDefault(operation.index(), List.of());
-            for (int i = 0; i < made.size(); i++) {
-                String why = String.valueOf(operation.error());
-                switch (operation.outcome()) {
-                    case OK ->
-                        dequeues.ok(
-                                made.get(i),
-                                isDrain(operation) ? values.get(i) : operation.output(),
-                                operation.completedAt());
-                    case FAIL -> dequeues.fail(made.get(i), why, operation.completedAt());
-                    case INFO, OPEN -> dequeues.info(made.get(i), why, operation.completedAt());
-                }
+        /** Returns the response of each copy. The last dequeue of a drain finds the queue empty. */
+        private static List<@Nullable Object> outputs(Operation operation) {
+            List<@Nullable Object> outputs = new ArrayList<>();
+            if (isDrain(operation) && operation.output() != null) {
+                outputs.addAll(operation.output() instanceof Collection<?> all ? all : List.of(operation.output()));
             }
-        }
-
-        private static List<?> values(Operation drain) {
-            if (drain.output() == null) {
-                return List.of();
-            }
-            return drain.output() instanceof Collection<?> all ? List.copyOf(all) : List.of(drain.output());
+            outputs.add(isDrain(operation) ? null : operation.output());
+            return outputs;
         }
     }
 }

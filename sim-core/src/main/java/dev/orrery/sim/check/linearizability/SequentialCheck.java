@@ -103,8 +103,14 @@ public final class SequentialCheck implements HistoryCheck {
         /** The positions of the sessions, and the state of each object. */
         private record Configuration<S>(List<Integer> positions, Map<Optional<Object>, S> states) {}
 
+        private record Position(int session, int index) {}
+
         private final Model<S> model;
-        private final List<List<Operation>> sessions;
+        private final List<List<Operation>> sessions = new ArrayList<>();
+
+        /** By the session of a detached operation, the position in its client's session from which it can take effect. */
+        private final Map<Integer, Position> origins = new TreeMap<>();
+
         private final int answered;
         private Configuration<S> farthest;
         private int most = -1;
@@ -119,9 +125,26 @@ public final class SequentialCheck implements HistoryCheck {
                             .add(operation);
                 }
             }
-            this.sessions = List.copyOf(bySession.values());
+            sessions.addAll(bySession.values());
+            for (int session = 0; session < bySession.size(); session++) {
+                detachUnknown(session);
+            }
             this.answered = history.count(Outcome.OK);
             this.farthest = new Configuration<>(new ArrayList<>(), new LinkedHashMap<>());
+        }
+
+        /** Gives a separate session to each operation with an unknown outcome, because it may take effect after its client's later operations. */
+        private void detachUnknown(int session) {
+            List<Operation> kept = new ArrayList<>();
+            for (Operation operation : sessions.get(session)) {
+                if (operation.outcome() == Outcome.OK) {
+                    kept.add(operation);
+                } else if (!model.isReadOnly(operation)) {
+                    origins.put(sessions.size(), new Position(session, kept.size()));
+                    sessions.add(List.of(operation));
+                }
+            }
+            sessions.set(session, kept);
         }
 
         /** Returns whether there is an order; null if the budget was spent. */
@@ -151,9 +174,6 @@ public final class SequentialCheck implements HistoryCheck {
                 List<Configuration<S>> next = new ArrayList<>();
                 for (int session : latestFirst(here)) {
                     Operation operation = next(here, session);
-                    if (operation.outcome() != Outcome.OK) {
-                        next.add(new Configuration<>(advanced(here, session), here.states()));
-                    }
                     Configuration<S> after = after(here, session, operation);
                     if (after != null) {
                         next.add(after);
@@ -194,7 +214,9 @@ public final class SequentialCheck implements HistoryCheck {
         private List<Integer> latestFirst(Configuration<S> here) {
             List<Integer> left = new ArrayList<>();
             for (int session = 0; session < sessions.size(); session++) {
-                if (here.positions().get(session) < sessions.get(session).size()) {
+                Position origin = origins.get(session);
+                if (here.positions().get(session) < sessions.get(session).size()
+                        && (origin == null || here.positions().get(origin.session()) >= origin.index())) {
                     left.add(session);
                 }
             }
@@ -241,6 +263,7 @@ public final class SequentialCheck implements HistoryCheck {
         private List<Operation> stuck() {
             List<Operation> stuck = new ArrayList<>();
             latestFirst(farthest).forEach(session -> stuck.add(0, next(farthest, session)));
+            stuck.removeIf(operation -> operation.outcome() != Outcome.OK);
             return stuck;
         }
 

@@ -95,8 +95,14 @@ public final class SessionCheck implements HistoryCheck {
                 CausalOrder causality = new CausalOrder(versions);
                 violation = causality.violation();
                 doubt = doubt == null ? causality.doubt() : doubt;
-            } else if (violation.isEmpty()) {
-                violation = new SessionOrderCheck(versions).violation(guarantee);
+            }
+            // Causal consistency implies the other guarantees.
+            for (SessionGuarantee implied : SessionGuarantee.values()) {
+                if (violation.isEmpty()
+                        && implied != SessionGuarantee.CAUSAL
+                        && (implied == guarantee || guarantee == SessionGuarantee.CAUSAL)) {
+                    violation = new SessionOrderCheck(versions).violation(implied);
+                }
             }
             if (violation.isPresent()) {
                 return CheckResult.fail(

@@ -30,7 +30,7 @@ public enum SessionGuarantee {
     CAUSAL(
             "causal",
             "A client that sees a write also sees everything that the writer had read or written before,"
-                    + " on any key. A read never returns a value that was overwritten in its causal past.");
+                    + " on any key. A read never returns a value that was overwritten in its causal past. It implies the four session guarantees.");
 
     private final String text;
     private final String description;

@@ -114,10 +114,12 @@ final class ReadAtomicOrder {
                 visible.add(ownWriter);
             }
             for (int other : visible) {
-                if (source == reader || other == source) {
+                int write = other == source ? NONE : lastWrite(other, log.keyOf(micro));
+                // A transaction's own write hides the earlier values of a register, but not the earlier elements of a
+                // list.
+                if (write != NONE && source == reader && !isMissing(micro, write)) {
                     continue;
                 }
-                int write = lastWrite(other, log.keyOf(micro));
                 if (write != NONE && (source == NONE || isMissing(micro, write))) {
                     return CheckResult.fail(
                             name,

@@ -29,10 +29,15 @@ class OracleTest {
         assertAgreement(
                 EventualCheck.ofSets(),
                 random -> changesAndFinalReads(random, "add", (sum, present) -> some(random, present)),
-                history -> finalReads(history)
-                        .allMatch(read -> subsets(history)
-                                .anyMatch(subset -> values(subset).equals(new LinkedHashSet<>((List<?>)
-                                        Objects.requireNonNull(read.output()))))));
+                history -> {
+                    List<Set<?>> reads = finalReads(history)
+                            .<Set<?>>map(read -> new LinkedHashSet<>((List<?>) Objects.requireNonNull(read.output())))
+                            .toList();
+                    return reads.stream()
+                                    .allMatch(read -> subsets(history)
+                                            .anyMatch(subset -> values(subset).equals(read)))
+                            && reads.get(1).containsAll(reads.get(0));
+                });
     }
 
     @Test

@@ -35,7 +35,7 @@ final class ListSessionsTest extends Sessions {
         append(0, "x", 2);
         list(1, "x", 2, 1);
 
-        assertEquals("monotonic-writes", broken());
+        assertEquals("monotonic-writes, causal", broken());
     }
 
     @Test

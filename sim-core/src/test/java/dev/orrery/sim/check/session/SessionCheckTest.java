@@ -49,7 +49,7 @@ final class SessionCheckTest extends Sessions {
         read(2, "x", 2);
         read(2, "x", 1);
 
-        assertEquals("monotonic-reads", broken());
+        assertEquals("monotonic-reads, causal", broken());
     }
 
     @Test
@@ -195,7 +195,7 @@ final class SessionCheckTest extends Sessions {
         placed(3, read(2, "x", 3));
         placed(1, read(2, "x", 1));
 
-        assertEquals("monotonic-reads", broken());
+        assertEquals("monotonic-reads, causal", broken());
         assertEquals(
                 "key x: client 2 read 3 (operation 3) and then read 1 (operation 4); but 1 is older than 3, according"
                         + " to the system",

@@ -71,7 +71,9 @@ final class SessionOracleTest {
                     .map(operation -> step.apply(history, operation))
                     .toList());
             for (SessionGuarantee guarantee : SessionGuarantee.values()) {
-                boolean expected = guarantee == SessionGuarantee.CAUSAL ? oracle.isCausal() : oracle.keeps(guarantee);
+                boolean expected = guarantee == SessionGuarantee.CAUSAL
+                        ? oracle.isCausal() && PREMISES.keySet().stream().allMatch(oracle::keeps)
+                        : oracle.keeps(guarantee);
                 assertEquals(
                         expected ? Outcome.PASS : Outcome.FAIL,
                         SessionCheck.of(guarantee).check(history).outcome(),

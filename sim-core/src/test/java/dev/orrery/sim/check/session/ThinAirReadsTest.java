@@ -7,6 +7,7 @@ import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -63,10 +64,14 @@ final class ThinAirReadsTest extends Sessions {
         for (long seed = 0; seed < HISTORIES; seed++) {
             History random = random(new Random(seed * 104729));
             boolean isCausal = isCausal(
-                    random.operations().stream()
-                            .filter(operation -> operation.outcome() != Operation.Outcome.FAIL)
-                            .toList(),
-                    new ArrayList<>());
+                            random.operations().stream()
+                                    .filter(operation -> operation.outcome() != Operation.Outcome.FAIL)
+                                    .toList(),
+                            new ArrayList<>())
+                    // SessionOracleTest compares the four implied guarantees with their definitions.
+                    && Arrays.stream(SessionGuarantee.values())
+                            .allMatch(implied -> implied == SessionGuarantee.CAUSAL
+                                    || SessionCheck.of(implied).check(random).outcome() != Outcome.FAIL);
             assertEquals(
                     isCausal ? Outcome.PASS : Outcome.FAIL,
                     SessionCheck.of(SessionGuarantee.CAUSAL).check(random).outcome(),
