@@ -27,6 +27,10 @@ public interface Observer {
      */
     default void conditionsChanged(long at) {}
 
+    /** Called when a node's disk was wiped, or the node was removed. */
+    @API(status = API.Status.INTERNAL)
+    default void storageLost(NodeId node) {}
+
     /** Called when the run is over, after {@link dev.orrery.sim.node.Process#dispose}. History checks and reports run afterwards. */
     default void runEnded() {}
 

@@ -26,6 +26,11 @@ record ObserverList(List<Observer> all) implements Observer {
     }
 
     @Override
+    public void storageLost(NodeId node) {
+        all.forEach(each -> each.storageLost(node));
+    }
+
+    @Override
     public void runEnded() {
         all.forEach(Observer::runEnded);
     }

@@ -52,6 +52,11 @@ final class Observers implements ReportListener {
     }
 
     @Override
+    public void storageLost(NodeId node) {
+        observers.forEach(observer -> observer.storageLost(node));
+    }
+
+    @Override
     public void reached(String situation) {
         reached.add(situation);
     }

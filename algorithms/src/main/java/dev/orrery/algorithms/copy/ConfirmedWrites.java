@@ -94,7 +94,8 @@ final class ConfirmedWrites implements Observer {
         logs.put(server, log);
     }
 
-    void diskLost(NodeId server) {
+    @Override
+    public void storageLost(NodeId server) {
         logs.remove(server);
         if (server.equals(primary)) {
             // Servers with empty disks count their terms from the start.

@@ -25,13 +25,6 @@ final class NoConfirmedWriteLost implements Invariant {
     }
 
     @Override
-    public void diskLost(NodeId node) {
-        if (writes != null) {
-            writes.diskLost(node);
-        }
-    }
-
-    @Override
     public @Nullable String ended() {
         hasEnded = true;
         String lost = writes == null ? "" : writes.describeLost();

@@ -91,8 +91,8 @@ final class DecidingDefaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"15s, 60s, PASS", "25s, 60s, FAIL", "15s, 28s, INCONCLUSIVE"})
-    void patienceStartsAgainWithEachPartition(String length, String duration, Verdict verdict) {
+    @CsvSource({"15s, 60s, PASS", "25s, 60s, PASS", "15s, 28s, INCONCLUSIVE"})
+    void patienceStartsAfterTheLastPartition(String length, String duration, Verdict verdict) {
         String partition = "{partition: {between: [c1, servers]}, for: " + length;
         String text =
                 "system: redlock\nworkload: {name: critical-section, clients: 1, think: 1s}\nchecks: [deadlock-free]\n"
@@ -106,7 +106,7 @@ final class DecidingDefaultsTest {
     void partitionWithoutEffectDoesNotExtendThePatience() {
         String text =
                 "system: {name: redlock, servers: 5, options: {ttl: 1s}}\nworkload: critical-section\nduration: 30s\n"
-                        + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 2s, for: 20s}, {partition: {between: [n4, n5]}, every: 6s, for: 1s}]";
+                        + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 2s}, {partition: {between: [n4, n5]}, every: 6s, for: 1s}]";
         assertEquals(Verdict.FAIL, run(text).result().outcome().verdict());
     }
 

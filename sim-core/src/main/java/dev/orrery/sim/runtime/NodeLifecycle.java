@@ -116,6 +116,7 @@ public final class NodeLifecycle {
             end(node, "kill", policy == CrashPolicy.KEEP);
             node.crashDisk(policy);
             if (policy == CrashPolicy.WIPE) {
+                services.reports().storageLost(node.id);
                 invariants.diskLost(node.id);
             }
             if (recorder != null && policy == CrashPolicy.WIPE) {
@@ -239,6 +240,7 @@ public final class NodeLifecycle {
         node.removed = true;
         node.restartAt = Node.NEVER;
         end(node, "remove", /* isMachineUp= */ false);
+        services.reports().storageLost(node.id);
         invariants.diskLost(node.id);
         touch("remove", node);
     }

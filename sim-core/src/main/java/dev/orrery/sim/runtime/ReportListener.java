@@ -21,4 +21,7 @@ public interface ReportListener {
 
     /** Called when the code of a process has reached a rare situation. */
     void reached(String situation);
+
+    /** Reports that a node's disk was wiped, or that the node was removed. */
+    void storageLost(NodeId node);
 }

@@ -6,18 +6,18 @@ import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.time.Durations;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
- * While clients request the lock, one of them acquires it within a time bound. Each network fault can cost a correct lock another lease,
- * so the default bound starts again when such a fault starts or ends. It does not count the time in which a lock service has no quorum.
- * A long stall that never ends is not shown as passed.
+ * While clients request the lock, one of them acquires it within a time bound. A fault can stall a correct lock, and then cost it another
+ * lease, so the default bound starts when the last temporary fault has ended. A lock service without a quorum counts as such a fault even if
+ * it never returns. A long stall that never ends is not shown as passed.
  */
 public final class DeadlockFree implements HistoryCheck {
     /** The name, among the faults of a history, of a period in which the lock service cannot grant the lock. */
@@ -25,19 +25,14 @@ public final class DeadlockFree implements HistoryCheck {
 
     private static final String NAME = "deadlock-free";
     private static final int NONE = -1;
-    private static final Pattern NETWORK_FAULT =
-            Pattern.compile("(start|stop)-(partition|clog|loss|corrupt|delay|bandwidth|" + NO_QUORUM + ")");
 
     private final long patience;
     private final long suspicious;
     /** The pending requests for the lock. */
     private final NavigableSet<Integer> open = new TreeSet<>();
 
-    /** The times at which the bound starts again. */
-    private final NavigableSet<Long> restarts = new TreeSet<>();
-
-    /** Whether the lock service has a quorum, from each time at which that changes. */
-    private final NavigableMap<Long, Boolean> quorum = new TreeMap<>();
+    /** From each start or end of a fault, the number of temporary faults that are active. The bound starts again at each of these times. */
+    private final NavigableMap<Long, Integer> active = new TreeMap<>();
 
     private int waiting = NONE;
     private long since;
@@ -76,12 +71,7 @@ public final class DeadlockFree implements HistoryCheck {
     @Override
     public CheckResult check(History history) {
         if (suspicious != Long.MAX_VALUE) {
-            history.effectiveFaults().stream()
-                    .filter(fault -> NETWORK_FAULT.matcher(fault.f()).matches())
-                    .forEach(fault -> restarts.add(fault.at()));
-            history.faults().stream()
-                    .filter(fault -> fault.f().endsWith(NO_QUORUM))
-                    .forEach(fault -> quorum.put(fault.at(), fault.f().startsWith("stop-")));
+            countTemporary(history.effectiveFaults());
         }
         for (History.Event event : history.events()) {
             Operation operation = event.operation();
@@ -127,10 +117,10 @@ public final class DeadlockFree implements HistoryCheck {
                             + " to the end, but a lease may still expire: set 'duration' above "
                             + Durations.brief(Durations.plus(since, patience)) + lastFault(history));
         }
-        if (waiting != NONE && history.lastAt() - since > patience && hasQuorum(history.lastAt())) {
+        if (waiting != NONE && history.lastAt() - since > patience && isCalm(history.lastAt())) {
             return CheckResult.inconclusive(
                     NAME,
-                    restarts.higher(since) != null
+                    active.higherKey(since) != null
                             ? "no client acquired the lock from " + Durations.brief(since)
                                     + " to the end, but faults continued: add a 'heal' at least "
                                     + Durations.format(patience) + " before the end"
@@ -155,6 +145,26 @@ public final class DeadlockFree implements HistoryCheck {
                                 "the run ended before the lock had recovered from a fault");
     }
 
+    private void countTemporary(List<History.Fault> faults) {
+        // A start has the same name and description as its end, which shows that it was temporary.
+        Map<List<String>, Integer> ends = new LinkedHashMap<>();
+        for (int i = faults.size() - 1; i >= 0; i--) {
+            History.Fault fault = faults.get(i);
+            List<String> key = List.of(fault.f().replaceFirst("^(start|stop)-", ""), fault.what());
+            boolean isEnd = fault.f().startsWith("stop-");
+            boolean isStart = fault.f().startsWith("start-")
+                    && (ends.getOrDefault(key, 0) > 0 || key.get(0).equals(NO_QUORUM));
+            int change = isEnd ? -1 : isStart ? 1 : 0;
+            ends.merge(key, -change, Integer::sum);
+            active.merge(fault.at(), change, Integer::sum);
+        }
+        int count = 0;
+        for (Map.Entry<Long, Integer> change : active.entrySet()) {
+            count += change.getValue();
+            change.setValue(count);
+        }
+    }
+
     /** Whether the bound is exceeded by now. */
     private boolean isStalled(long now) {
         if (waiting == NONE) {
@@ -171,16 +181,16 @@ public final class DeadlockFree implements HistoryCheck {
     private long undisturbed(long from, long to) {
         long most = 0;
         long start = from;
-        for (long restart : restarts.subSet(from, to)) {
-            most = Math.max(most, hasQuorum(start) ? restart - start : 0);
+        for (long restart : active.subMap(from, to).keySet()) {
+            most = Math.max(most, isCalm(start) ? restart - start : 0);
             start = restart;
         }
-        return Math.max(most, hasQuorum(start) ? to - start : 0);
+        return Math.max(most, isCalm(start) ? to - start : 0);
     }
 
-    private boolean hasQuorum(long at) {
-        Map.Entry<Long, Boolean> change = quorum.floorEntry(at);
-        return change == null || change.getValue();
+    private boolean isCalm(long at) {
+        Map.Entry<Long, Integer> change = active.floorEntry(at);
+        return change == null || change.getValue() <= 0;
     }
 
     /** Returns the violation. Its first operation dates it, so that is the request at which the bound was exceeded. */

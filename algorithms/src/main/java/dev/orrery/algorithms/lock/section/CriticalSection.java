@@ -58,7 +58,7 @@ public final class CriticalSection implements WorkloadProvider {
             "10s",
             "Maximum time that clients may wait without any acquisition before the deadlock-free check fails."
                     + " The default grows to twice the system's lease, plus its delays and the length of the work,"
-                    + " and starts again when a network fault starts or ends. It excludes time in which a lock service has no quorum.");
+                    + " and starts when the last temporary fault has ended, and a lock service has its quorum.");
     private static final Option<Long> MAX_BYPASSES = Option.count(
             "most-bypasses",
             0,

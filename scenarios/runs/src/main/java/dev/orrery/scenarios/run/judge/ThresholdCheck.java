@@ -130,6 +130,9 @@ public final class ThresholdCheck {
         if (measure.needsRequests() && missesFault()) {
             return "the requests stopped before a fault started: send requests for the whole duration";
         }
+        if (measure.needsRequests() && metric.part().from() < 0 && haveAllFaultsStarted()) {
+            return "all faults started in the warm-up: shorten 'warm-up', or give this threshold a 'from' to measure only the time after them";
+        }
         if (measure == MetricKind.UNAVAILABLE) {
             return threshold.isUpperLimit() ? doubtAboutOutage(value.longValue()) : null;
         }
@@ -176,6 +179,11 @@ public final class ThresholdCheck {
                                 || (!request.isFinished() && request.timeout() > timeout))
                 ? STALLED
                 : null;
+    }
+
+    /** Returns whether the run had faults, and all of them started before the measured period. */
+    private boolean haveAllFaultsStarted() {
+        return !measured.faults().isEmpty() && measured.faults().stream().allMatch(fault -> fault.at() < from);
     }
 
     /** Returns whether a test, whose ledger ends before the run, had stopped sending requests when a fault started. */

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.measure.WaitingRequests;
 import dev.orrery.scenarios.run.play.CrashRule;
 import dev.orrery.scenarios.run.play.PlayedRun;
@@ -18,6 +19,7 @@ import dev.orrery.sim.check.Convergence;
 import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.node.NodeId;
@@ -83,6 +85,19 @@ final class WorkloadJudge implements Judge {
                                 now,
                                 setup.cluster().disagreements(faults.core()))));
             }
+        }
+        if (played.end() == RunEnd.STOPPED
+                && played.broken() == null
+                && checks.stream().allMatch(check -> check.verdict() == Verdict.PASS)) {
+            checks.replaceAll(check -> !invariants.containsKey(check.name())
+                    ? new CheckVerdict(
+                            check.name(),
+                            Verdict.INCONCLUSIVE,
+                            "a watch ended the run early, but its check found no violation: fix the check, or use --keep-going",
+                            null,
+                            null,
+                            List.of())
+                    : check);
         }
         return checks;
     }
