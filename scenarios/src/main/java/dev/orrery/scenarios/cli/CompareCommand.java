@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
@@ -29,6 +31,7 @@ import dev.orrery.sim.random.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -210,12 +213,13 @@ final class CompareCommand extends Subcommand {
     /** Returns the variants in their order. */
     private Map<Variant, ScenarioArgument> variants(CommandOutput output) {
         Map<String, String> names = new LinkedHashMap<>();
+        Map<List<Object>, String> spellings = new LinkedHashMap<>();
         Map<Variant, ScenarioArgument> variants = new LinkedHashMap<>();
         for (String word : scenarios) {
             for (ScenarioArgument argument : options.variants(ScenarioText.read(word))) {
                 String name = name(argument);
-                String content =
-                        ScenarioWriter.write(argument.subject().scenario().withName("any"));
+                String content = ScenarioWriter.write(
+                        respelled(argument.subject().scenario(), spellings).withName("any"));
                 String equal = names.putIfAbsent(content, name);
                 if (equal == null) {
                     variants.put(new Variant(name, argument.subject()), argument);
@@ -228,6 +232,18 @@ final class CompareCommand extends Subcommand {
             throw new UsageException("nothing to compare: there is only one variant");
         }
         return variants;
+    }
+
+    /** Gives each option of the system the spelling that its value had first, because {@code 150ms} can mean {@code 150ms..300ms}. */
+    private static Scenario respelled(Scenario scenario, Map<List<Object>, String> spellings) {
+        SystemSpec system = scenario.system();
+        for (var option : system.provider().options()) {
+            String text = system.options().texts().getOrDefault(option.name(), option.initial());
+            String first = spellings.computeIfAbsent(
+                    Arrays.asList(option.name(), system.options().get(option)), value -> text);
+            system = first.equals(text) ? system : system.with(option.name(), first);
+        }
+        return scenario.withSystem(system);
     }
 
     private String name(ScenarioArgument argument) {

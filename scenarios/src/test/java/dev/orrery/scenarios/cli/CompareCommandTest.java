@@ -165,6 +165,12 @@ final class CompareCommandTest {
     }
 
     @Test
+    void equalValuesInDifferentSpellingsAreOneVariant() {
+        Outcome outcome = compare("--set", "system.options.election-timeout=150ms,1s,1000ms..2s", "--json");
+        assertEquals(2, variants(new JsonMapper().readTree(outcome.out())).size());
+    }
+
+    @Test
     void systemsAreComparedWithTheFirstOne() {
         Outcome outcome = compare("--system", "multi-paxos-kv,raft-kv", "--json");
         assertEquals(List.of("multi-paxos-kv", "raft-kv"), variants(new JsonMapper().readTree(outcome.out())));
