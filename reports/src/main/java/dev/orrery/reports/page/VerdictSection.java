@@ -108,7 +108,7 @@ final class VerdictSection {
         if (warnings.size() > MAX_WARNINGS) {
             page.note("result.json lists all " + Format.count(warnings.size(), "warning") + ".");
         }
-        RunCaveats.ofFinalOutage(result, Long.MAX_VALUE).ifPresent(page::warning);
+        RunCaveats.ofFinalOutage(result).ifPresent(page::warning);
         if (!result.capacity().remark().isEmpty()) {
             page.paragraph("Load: " + result.capacity().remark() + ".");
         }

@@ -2,65 +2,32 @@ package dev.orrery.reports.wording;
 
 import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneOutages;
-import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunFindings;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.RequestCounts;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /** The reasons why a run that passed shows less than it seems to. */
 public final class RunCaveats {
-    /** The duration from which an outage at the end of a run gets a warning, whatever the timeout. */
-    private static final long MIN_FINAL_OUTAGE_NANOS = 1_000_000_000;
 
     private static final String ONLY_TOTAL =
             "this limit covers only total outages; use 'answered' to limit outages of some clients, zones or keys";
 
     private RunCaveats() {}
 
-    /** Returns warnings about what the run did not test. */
-    public static List<String> warnings(Scenario scenario, FinishedRun run) {
-        RunResult result = run.result();
-        List<String> warnings = new ArrayList<>();
-        result.plan().caveats().forEach(warning -> warnings.add(warning.text()));
-
-        if (result.outcome().verdict() == Verdict.PASS && scenario.system().isNative() && !result.hasServices()) {
-            run.crashes().ifPresent(exits -> warnings.add("a program crashed after a fault: " + exits));
-        }
-        if (result.outcome().verdict() == Verdict.FAIL
-                && !result.outcome().expected()
-                && !result.source().keepGoing()
-                && run.broken() == null
-                && result.extent().virtualNanos() < scenario.duration()
-                && !scenario.faults().faults().isEmpty()
-                && run.faults().isEmpty()) {
-            warnings.add("the run failed before its first fault: to see the faults too, use --keep-going");
-        }
-        ofFinalOutage(result, scenario.workload().timeout()).ifPresent(warnings::add);
-        return warnings;
-    }
-
-    /**
-     * Returns a warning if a run passed although it ended in an outage.
-     *
-     * @param timeoutNanos the clients' timeout; {@code Long.MAX_VALUE} if it is unknown
-     */
-    public static Optional<String> ofFinalOutage(RunResult result, long timeoutNanos) {
+    /** Returns a warning if a stored run passed although it ended in an outage. */
+    public static Optional<String> ofFinalOutage(RunResult result) {
         boolean endsInOutage = result.outages().stream()
                 .anyMatch(outage -> outage.isTotal()
                         && outage.to() == result.extent().virtualNanos()
-                        && outage.length() > Math.min(timeoutNanos, MIN_FINAL_OUTAGE_NANOS));
-        return endsInOutage && result.outcome().verdict() == Verdict.PASS
-                ? Optional.of(
-                        "the system did not recover, so no later request could show a violation: to require a recovery, add 'heal' or a threshold on 'unavailable'")
-                : Optional.empty();
+                        && outage.length() > RunFindings.MIN_FINAL_OUTAGE_NANOS);
+        return Optional.of(RunFindings.NO_RECOVERY)
+                .filter(warning -> endsInOutage && result.outcome().verdict() == Verdict.PASS);
     }
 
     /** Returns what a threshold that was met does not cover in this run. */

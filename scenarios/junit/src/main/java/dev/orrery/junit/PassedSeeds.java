@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.SeedCounts;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunFindings;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -130,7 +131,7 @@ final class PassedSeeds {
         runs++;
 
         run.result().goals().forEach(goal -> goals.merge(goal.name(), goal.seen(), Long::sum));
-        warnings.add(run.result().plan().caveats());
+        warnings.add(new RunFindings(run).all(), run.result().source().seed());
         reached.addAll(run.reached());
         virtualNanos += run.result().extent().virtualNanos();
         for (CounterFigure counter : run.result().metrics().counters()) {

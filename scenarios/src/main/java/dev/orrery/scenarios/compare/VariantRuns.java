@@ -46,7 +46,7 @@ record VariantRuns(Variant variant, List<RunFigures> runs) {
 
     Stream<String> warnings() {
         FaultWarnings warnings = new FaultWarnings();
-        runs.forEach(run -> warnings.add(run.warnings()));
+        runs.forEach(run -> warnings.add(run.warnings(), null));
         return warnings.lines(runs.size()).stream();
     }
 }

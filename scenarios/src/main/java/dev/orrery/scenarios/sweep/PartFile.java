@@ -115,7 +115,8 @@ public final class PartFile {
     private static FaultWarnings.Row faultWarning(Keys<FaultWarnings.Row> keys) {
         return new FaultWarnings.Row(
                 keys.key("warning", FaultWarnings.Row::warning, ResultJson.FAULT_WARNING),
-                keys.key("runs", FaultWarnings.Row::runs, NUMBER));
+                keys.key("runs", FaultWarnings.Row::runs, NUMBER),
+                keys.optional("smallest", FaultWarnings.Row::smallest, SEED.as(Seed::value, Seed::new)));
     }
 
     private static Sums sums(Keys<Sums> keys) {

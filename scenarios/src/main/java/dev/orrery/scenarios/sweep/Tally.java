@@ -11,6 +11,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.RunFindings;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.Comparator;
@@ -146,7 +147,7 @@ public final class Tally {
                         .map(fault -> fault.planned().fault().kind())
                         .toList(),
                 verdict == Verdict.FAIL);
-        faultWarnings.add(result.plan().caveats());
+        faultWarnings.add(new RunFindings(run).all(), result.source().seed());
         untested += verdict == Verdict.PASS && run.isUntested() ? 1 : 0;
         impact.add(run, seed);
         this.situations.add(seed, situations);

@@ -109,7 +109,10 @@ final class RingDurabilityTest {
 
     @Test
     void sweepAndComparisonWarnAboutStaleReadsToo() throws IOException {
-        assertShows(execute(true, "", "sweep", "--seeds", "2"), 0, "in 2 of 2 seeds, for example: these quorums");
+        assertShows(
+                execute(true, "", "sweep", "--seeds", "2"),
+                0,
+                "in 2 of 2 seeds (the smallest is 0x0), for example: these quorums");
         assertShows(execute(true, "", "compare", "--seeds", "2", "--set", "network.latency=2ms"), 0, "these quorums");
     }
 

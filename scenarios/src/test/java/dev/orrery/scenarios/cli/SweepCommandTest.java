@@ -64,7 +64,7 @@ final class SweepCommandTest {
     }
 
     @Test
-    void faultIsAWarningOnlyIfItHadNoEffectInAnySeed() throws IOException {
+    void faultWithoutEffectIsCountedBySeed() throws IOException {
         // The loss hits a message in some of these seeds.
         write("""
                 name: idle-faults
@@ -80,9 +80,10 @@ final class SweepCommandTest {
                 .lines()
                 .filter(line -> line.startsWith("WARNING"))
                 .toList();
-        assertEquals(1, warnings.size(), warnings::toString);
+        assertEquals(2, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0).startsWith("WARNING  in 5 of 10 seeds (the smallest is 0x0)"), warnings::toString);
         assertTrue(
-                warnings.get(0)
+                warnings.get(1)
                         .startsWith("WARNING  timeout at 1s (faults.1) had no effect in any seed: no timer 'lease'"),
                 warnings::toString);
     }

@@ -46,7 +46,7 @@ final class VerdictWarningsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"disks, 6, 1, 0, 1", "partitions, 0, 0.5, 1, 0"})
+    @CsvSource({"disks, 6, 1, 0, 1", "partitions, 0, 0.5, 1, 1"})
     void sweepCountsOnlyEffectiveFaults(String profile, int untested, double bound, int kinds, int warnings)
             throws IOException {
         String scenario =

@@ -1,11 +1,13 @@
 package dev.orrery.scenarios.result;
 
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.random.Seed;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The warnings of many runs: for each fault and setting of a scenario, the number of runs that warned about it. */
 public final class FaultWarnings {
@@ -22,12 +24,14 @@ public final class FaultWarnings {
      *
      * @param warning the warning of one of the runs
      * @param runs the number of runs with a warning about this fault
+     * @param smallest the smallest seed of these runs; null if it is unknown
      */
-    public record Row(FaultWarning warning, long runs) {}
+    public record Row(
+            FaultWarning warning, long runs, @Nullable Seed smallest) {}
 
-    /** Adds the warnings of one run. */
-    public void add(List<FaultWarning> warnings) {
-        warnings.forEach(warning -> add(new Row(warning, 1)));
+    /** Adds the warnings of one run, whose seed is null if it is unknown. */
+    public void add(List<FaultWarning> warnings, @Nullable Seed seed) {
+        warnings.forEach(warning -> add(new Row(warning, 1, seed)));
     }
 
     /** Adds the warnings of other runs about one key. */
@@ -37,7 +41,15 @@ public final class FaultWarnings {
                 row,
                 (one, other) -> new Row(
                         PREFERRED.compare(one.warning(), other.warning()) <= 0 ? one.warning() : other.warning(),
-                        one.runs() + other.runs()));
+                        one.runs() + other.runs(),
+                        one.smallest() == null || other.smallest() == null
+                                ? null
+                                : Long.compareUnsigned(
+                                                        one.smallest().value(),
+                                                        other.smallest().value())
+                                                <= 0
+                                        ? one.smallest()
+                                        : other.smallest()));
     }
 
     /** Returns a row for each key. */
@@ -53,14 +65,19 @@ public final class FaultWarnings {
                 .toList();
     }
 
-    /** Returns the lines for the verdict on a number of runs: the settings that changed any run, and the faults that affected no run. */
+    /** Returns the lines for the verdict on a number of runs: each warning of any run, and last the faults that affected no run. */
     public List<String> lines(long runs) {
-        Stream<String> settings = rows.values().stream()
-                .filter(row -> row.warning().topic() == FaultWarning.Topic.SETTING)
+        List<FaultWarning> inAll = inAll(runs);
+        Stream<String> inSome = rows.values().stream()
+                .filter(row -> !inAll.contains(row.warning()))
                 .map(row -> "in " + Counted.grouped(row.runs()) + " of " + Counted.of(runs, "seed")
+                        + (row.smallest() == null
+                                ? ""
+                                : (row.runs() > 1 ? " (the smallest is " : " (")
+                                        + row.smallest().brief() + ")")
                         + (row.runs() > 1 ? ", for example: " : ", ")
                         + row.warning().text());
-        return Stream.concat(settings, inAll(runs).stream().map(FaultWarning::textForAllSeeds))
+        return Stream.concat(inSome, inAll.stream().map(FaultWarning::textForAllSeeds))
                 .toList();
     }
 }

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
@@ -9,12 +8,14 @@ import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.replay.LineDifference;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.LogExcerpt;
+import dev.orrery.scenarios.run.RunFindings;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.random.Seed;
@@ -73,7 +74,9 @@ public record RunOutput(CommandOutput output) {
                     .filter(notice -> output.verbose() || !notice.equals(RunResult.THRESHOLDS_SKIPPED))
                     .forEach(notice -> output.printField("note", notice));
         }
-        output.print(output.symbols().warnings(RunCaveats.warnings(subject.scenario(), run)));
+        output.print(output.symbols()
+                .warnings(new RunFindings(run)
+                        .warnings().stream().map(FaultWarning::text).toList()));
         output.print(List.of(RunSummary.verdict(result, checks, output.symbols())));
         if (!result.outcome().expected()) {
             output.printField("reproduce", reproduction.typed());

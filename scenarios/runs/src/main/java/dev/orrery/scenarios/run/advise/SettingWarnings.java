@@ -150,6 +150,7 @@ final class SettingWarnings {
         RunSetup setup = played.setup();
         Heal heal = setup.scenario().faults().heal();
         return heal == null
+                        || heal.core().equals(Heal.ALL)
                         || setup.faults().unhealed().isEmpty()
                         || WaitingRequests.of(played)
                                 .unrecovered(requests.waiting(), heal.at())

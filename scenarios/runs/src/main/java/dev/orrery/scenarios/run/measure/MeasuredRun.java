@@ -51,12 +51,9 @@ public record MeasuredRun(
                 played, requests, observer, played.setup().cluster().balance(), lock);
     }
 
-    /** Returns the times in which several nodes were leaders or held a lock; empty in a run without a report. */
+    /** Returns the times in which several nodes were leaders or held a lock. */
     public List<RoleOverlap.Overlap> overlaps() {
         RunSetup setup = played.setup();
-        if (!setup.options().reports()) {
-            return List.of();
-        }
         List<RoleOverlap.Overlap> overlaps = new ArrayList<>();
         // Separate groups each elect their own leader.
         if (MetricValues.isOneGroup(setup.cluster())) {

@@ -162,6 +162,8 @@ public final class RunSetup {
         simulation.observe(terms);
         if (options.reports() || !notes.isEmpty()) {
             simulation.observe(notes);
+        } else {
+            simulation.observe(Observer.all(notes.leaders(), notes.holders()));
         }
         if (options.reports()) {
             simulation.observe(cluster.recorder());
