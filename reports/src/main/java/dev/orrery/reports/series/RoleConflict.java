@@ -3,6 +3,7 @@ package dev.orrery.reports.series;
 import dev.orrery.scenarios.result.Lane;
 import dev.orrery.scenarios.result.Lane.Segment;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.sim.node.Roles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -26,7 +27,7 @@ public record RoleConflict(long from, long until, int one, int other, String rol
      * its own, or if a former leader learned of the new one soon.
      */
     public static List<RoleConflict> of(List<Lane> lanes, RunResult result) {
-        return Stream.of(HOLDER, "leader", "primary")
+        return Stream.concat(Stream.of(HOLDER), Roles.LEADERS.stream())
                 .filter(role -> role.equals(HOLDER)
                         || result.details().overlaps().stream()
                                 .anyMatch(overlap -> overlap.role().equals(role)))

@@ -10,6 +10,7 @@ import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.LoadBalance.Load;
 import dev.orrery.sim.exhibit.LockUsage;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -239,7 +240,7 @@ public enum MetricKind {
             case LOST_WRITES -> unless(isReported, "a system that counts lost writes, such as primary-copy");
             case COMMITS -> unless(isReported, "a system with a replicated log, such as raft-kv");
             case LEADERS ->
-                unless(isReported && (roles.contains("leader") || roles.contains("primary")), "a system with a leader");
+                unless(isReported && Roles.LEADERS.stream().anyMatch(roles::contains), "a system with a leader");
             case HOLDERS -> unless(roles.contains("holder"), "a lock, such as raft-lock");
             case ELECTION ->
                 unless(

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.service.Service;
 import dev.orrery.sim.service.ServiceHost;
 import dev.orrery.sim.system.Binary;
@@ -42,8 +43,7 @@ public final class ServiceCluster implements Cluster {
 
     ServiceCluster(ServiceSystem system) {
         List<Service> led = system.services().values().stream()
-                .filter(service ->
-                        service.roles().containsKey("leader") || service.roles().containsKey("primary"))
+                .filter(service -> Roles.LEADERS.stream().anyMatch(service.roles()::containsKey))
                 .toList();
         isOneGroup = led.size() == 1 || led.stream().allMatch(service -> service.replicas() == 1);
         ServiceHost host = ServiceSystem.host();

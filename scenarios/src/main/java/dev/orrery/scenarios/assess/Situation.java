@@ -13,6 +13,7 @@ import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
@@ -40,9 +41,6 @@ public record Situation(String name, String faults, int load, long peak, List<St
     private static final String SECOND = "$then";
     private static final String REPLICAS = "$replicas";
     private static final String LOCK_SERVICE = "lock-service";
-
-    /** The roles of the server whose loss affects clients most, and the roles of the other servers. */
-    private static final List<String> LEADERS = List.of("leader", "primary");
 
     private static final List<String> FOLLOWERS = List.of("follower", "copy", "replica");
 
@@ -94,7 +92,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
 
     private FailureMode in(Subject cluster, String zone, Timing timing, Product product, boolean isReal) {
         SystemSpec system = cluster.scenario().system();
-        Optional<String> leader = role(system, LEADERS);
+        Optional<String> leader = role(system, Roles.LEADERS);
         String sentence = fill(zone.isEmpty() ? name.replace("zone " + ZONE, "a zone") : name, zone, timing);
         if (leader.isEmpty()) {
             sentence = sentence.replace("the leader loses its majority", "a majority loses power")
@@ -181,7 +179,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
 
     /** Returns the target for a number of followers. */
     private static String followers(SystemSpec system, int count) {
-        if (role(system, LEADERS).filter("primary"::equals).isPresent()) {
+        if (role(system, Roles.LEADERS).filter("primary"::equals).isPresent()) {
             // The first server starts as the primary, and the second is the synchronous standby, if there is one.
             return "{nodes: "
                     + system.nodes().stream()

@@ -6,6 +6,7 @@ import static dev.orrery.sim.fault.TargetChoice.minority;
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.random.RandomStream;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ record Aim(FaultContext context, List<String> targets, long episode) {
     /** Returns the leader for half of the periods with faults. A run of programs has so few faults that a random choice would often miss it. */
     private List<NodeId> leader(long key) {
         boolean isChosen = context.roster.aimsAtPrograms && new RandomStream(episode).below(2) == 0;
-        return isChosen ? select(TargetChoice.LEADERS, Target.Mode.ONE, key) : List.of();
+        return isChosen ? select(Roles.LEADERS, Target.Mode.ONE, key) : List.of();
     }
 
     private List<NodeId> select(List<String> names, Target.Mode mode, long key) {

@@ -2,6 +2,7 @@ package dev.orrery.sim.fault;
 
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Roles;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * lowest draws are chosen. So the preference of one node to another does not depend on further nodes.
  */
 final class TargetChoice {
-    /** The roles of a node that leads the others. */
-    static final List<String> LEADERS = List.of("leader", "primary");
 
     private final Simulation simulation;
     private final Roster roster;
@@ -35,7 +34,8 @@ final class TargetChoice {
     List<NodeId> choose(Target target, Predicate<NodeId> suitable, @Nullable NodeId reporter, long key) {
         List<NodeId> selected = selected(target, reporter);
         List<NodeId> able = selected.stream().filter(suitable).toList();
-        boolean meansTheLeader = target.mode() == Target.Mode.ONE && LEADERS.contains(String.valueOf(target.role()));
+        boolean meansTheLeader =
+                target.mode() == Target.Mode.ONE && Roles.LEADERS.contains(String.valueOf(target.role()));
         List<NodeId> acting =
                 meansTheLeader ? able.stream().filter(this::reachesMajority).toList() : able;
         return lowest(acting.isEmpty() ? able : acting, count(target, selected.size()), key);

@@ -4,6 +4,7 @@ import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.trace.TransportMessage;
 import java.util.ArrayDeque;
@@ -249,7 +250,7 @@ public final class CriticalPaths implements History.Listener {
         NodeState state = state(node);
         state.role = role;
         long now = clock.getAsLong();
-        state.leaderSince = role.equals("leader") || role.equals("primary") ? now : 0;
+        state.leaderSince = Roles.LEADERS.contains(role) ? now : 0;
         if (current != null && current.node == node) {
             current.leaderSince = Math.max(current.leaderSince, state.leaderSince);
         }

@@ -13,6 +13,7 @@ import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.fault.Trigger;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
@@ -39,9 +40,6 @@ final class DrawnFaults {
 
     /** The kinds of faults that hit clients. */
     private static final List<String> OF_CLIENTS = List.of("kill", "stop", "pause", "slow", "partition", "clog");
-
-    /** The roles of a server on which the others depend. */
-    private static final List<String> LEADERS = List.of("leader", "primary");
 
     /** The same for a client. */
     private static final String HOLDER = "holder";
@@ -127,7 +125,7 @@ final class DrawnFaults {
      */
     List<PlannedFault> succession(RandomStream random) {
         List<String> central = system.roles().stream()
-                .filter(role -> LEADERS.contains(role) || role.equals(HOLDER))
+                .filter(role -> Roles.LEADERS.contains(role) || role.equals(HOLDER))
                 .toList();
         if (central.isEmpty()) {
             return burst(random);
@@ -307,7 +305,7 @@ final class DrawnFaults {
     /** Returns the system's leader in half of the cases, if it has one. */
     Target leaderOr(Target other, RandomStream random) {
         Optional<String> leader =
-                LEADERS.stream().filter(system.roles()::contains).findFirst();
+                Roles.LEADERS.stream().filter(system.roles()::contains).findFirst();
         return leader.isPresent() && random.below(2) == 0 ? Target.role(leader.get()) : other;
     }
 

@@ -9,6 +9,7 @@ import dev.orrery.sim.check.explain.OperationText;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,8 +20,6 @@ import java.util.stream.Collectors;
 
 /** The times at which several nodes had a role that only one of them should have: one did not know that it was replaced. */
 public final class RoleOverlap implements Observer {
-    /** The roles of a server that decides for its group. */
-    private static final List<String> LEADER = List.of("leader", "primary");
 
     /** The role of a client with a lock. */
     private static final List<String> HOLDER = List.of("holder");
@@ -41,7 +40,7 @@ public final class RoleOverlap implements Observer {
 
         /** Describes the overlap. If a check has shown that the leaders' terms differ, it is harmless. */
         public RunDetails.Overlap detail(boolean termsDiffer, List<ExecutedFault> faults) {
-            String reassurance = termsDiffer && LEADER.contains(role)
+            String reassurance = termsDiffer && Roles.LEADERS.contains(role)
                     ? "this is safe for writes, because a stale leader has an older term and cannot commit"
                     : null;
             String pauses = nodes.stream()
@@ -88,7 +87,7 @@ public final class RoleOverlap implements Observer {
     }
 
     static RoleOverlap ofLeaders() {
-        return new RoleOverlap(LEADER);
+        return new RoleOverlap(Roles.LEADERS);
     }
 
     static RoleOverlap ofHolders() {
