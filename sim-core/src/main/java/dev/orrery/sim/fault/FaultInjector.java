@@ -3,19 +3,15 @@ package dev.orrery.sim.fault;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.network.LinkSet;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -42,18 +38,11 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = STABLE, since = "0.1.0")
 public final class FaultInjector {
-    /** Delay in nanoseconds from a report to the fault that it triggers: the handler that reported finishes first. */
-    private static final long TRIGGER_DELAY = 1;
-
     private FaultPlan plan;
     private final Simulation simulation;
     private final FaultContext context;
     private final Execution execution;
-    private final Draws draws;
-    private final List<Waiting> waiting = new ArrayList<>();
-    /** One for each planned fault, in the order of the plan. */
-    private final List<FaultOutcome> outcomes = new ArrayList<>();
-
+    private final Schedule schedule;
     private final List<RandomFault> special = new ArrayList<>();
     private final List<NodeId> core = new ArrayList<>();
     private final List<NodeId> companions = new ArrayList<>();
@@ -68,9 +57,8 @@ public final class FaultInjector {
         this.simulation = simulation;
         context = new FaultContext(simulation, newcomers);
         execution = new Execution(context);
-        draws = new Draws(simulation.seed());
-        simulation.observe(new EventTrigger());
-        schedule(/* horizon= */ 0);
+        schedule = new Schedule(simulation, context, execution);
+        schedulePlan(/* horizon= */ 0);
     }
 
     /**
@@ -82,7 +70,7 @@ public final class FaultInjector {
     public void start(FaultPlan later, long duration) {
         plan = later;
         context.origin = simulation.now();
-        schedule(
+        schedulePlan(
                 later.heal() == null
                         ? duration
                         : Math.min(duration, later.heal().at()));
@@ -113,12 +101,10 @@ public final class FaultInjector {
         special.add(ProcessFault.RANDOM_ERRORS);
     }
 
-    private void schedule(long horizon) {
-        plan.faults().forEach(this::arm);
+    private void schedulePlan(long horizon) {
+        plan.faults().forEach(schedule::add);
         if (plan.nemesis() != null) {
-            nextEpisode(
-                    new NemesisScript(plan.nemesis(), simulation.seed().key("nemesis"), horizon, special),
-                    new BudgetCheck(plan.nemesis().budget(), context));
+            schedule.add(plan.nemesis(), horizon, special);
         }
         if (plan.heal() != null) {
             context.agenda.heal(context.origin + plan.heal().at(), this::heal);
@@ -218,58 +204,6 @@ public final class FaultInjector {
         return execution.inject(fault, sides, links, what);
     }
 
-    private void arm(PlannedFault planned) {
-        long key = draws.key(planned);
-        FaultOutcome outcome = new FaultOutcome(outcomes.size(), planned);
-        outcomes.add(outcome);
-        if (planned.timing() instanceof Timing.At at) {
-            context.agenda.begin(
-                    context.origin + at.time(),
-                    () -> execution.begin(planned, null, null, Draws.occurrence(key, 0), outcome));
-        } else if (planned.timing() instanceof Timing.Every every) {
-            context.agenda.begin(context.origin + every.first(), () -> repeat(planned, every, key, 0, outcome));
-        } else if (planned.timing() instanceof Timing.When when) {
-            waiting.add(new Waiting(planned, when.trigger(), key, outcome));
-        }
-    }
-
-    private void repeat(PlannedFault planned, Timing.Every every, long key, long before, FaultOutcome outcome) {
-        if (context.isHealed()) {
-            return;
-        }
-        long occurrence = Draws.occurrence(key, before);
-        execution.begin(planned, null, null, occurrence, outcome);
-        if (before + 1 < every.times()) {
-            long next = simulation.now() + Choice.PERIOD.from(every.period(), occurrence);
-            context.agenda.begin(next, () -> repeat(planned, every, key, before + 1, outcome));
-        }
-    }
-
-    private void nextEpisode(NemesisScript script, BudgetCheck budget) {
-        if (context.isHealed()) {
-            return;
-        }
-        NemesisScript.Episode episode = script.next(simulation.now());
-        Aim aim = new Aim(
-                context,
-                Objects.requireNonNull(plan.nemesis()).targets(),
-                Mix.combine(simulation.seed().key("aim"), episode.begin() - context.origin));
-        for (PlannedFault planned : episode.faults()) {
-            long key = draws.key(planned);
-            Timing.At at = (Timing.At) planned.timing();
-            context.agenda.begin(at.time(), () -> beginRandom(planned, aim, budget, key));
-        }
-        context.agenda.begin(episode.end(), () -> nextEpisode(script, budget));
-    }
-
-    private void beginRandom(PlannedFault planned, Aim aim, BudgetCheck budget, long key) {
-        Optional<List<NodeId>> aimed = aim.nodes(planned.fault(), key);
-        if (aimed.isEmpty() || !aimed.get().isEmpty()) {
-            execution.begin(
-                    new Participants(context, key).include(planned, aimed.orElse(List.of())), null, budget, key, null);
-        }
-    }
-
     private void heal() {
         Heal heal = Objects.requireNonNull(plan.heal());
         List<NodeId> servers = context.roster.servers();
@@ -304,60 +238,6 @@ public final class FaultInjector {
                     .forEach(quorum::add);
         }
         return quorum;
-    }
-
-    /** A fault that waits for a report. */
-    private static final class Waiting {
-        final PlannedFault planned;
-        final Trigger trigger;
-        final long key;
-        final FaultOutcome outcome;
-        long fired;
-
-        Waiting(PlannedFault planned, Trigger trigger, long key, FaultOutcome outcome) {
-            this.outcome = outcome;
-            this.planned = planned;
-            this.trigger = trigger;
-            this.key = key;
-        }
-    }
-
-    /** The observer that begins the faults triggered by reports. */
-    private final class EventTrigger implements Observer {
-        @Override
-        public void role(NodeId node, String role, long at) {
-            reported(Trigger.Source.ROLE, node, role, "", 0);
-        }
-
-        @Override
-        public void state(NodeId node, String name, long value, long at) {
-            reported(Trigger.Source.STATE, node, name, "", value);
-        }
-
-        @Override
-        public void note(NodeId node, String event, String field, long value, long at) {
-            reported(Trigger.Source.EVENT, node, event, field, value);
-        }
-
-        private void reported(Trigger.Source source, NodeId node, String name, String field, long value) {
-            if (context.isHealed()) {
-                return;
-            }
-            for (int i = 0; i < waiting.size(); i++) {
-                Waiting each = waiting.get(i);
-                if (each.fired < each.trigger.times() && each.trigger.matches(source, name, field, value)) {
-                    fire(each, context.roster.principal(node));
-                }
-            }
-        }
-
-        private void fire(Waiting each, NodeId reporter) {
-            long occurrence = Draws.occurrence(each.key, each.fired++);
-            long after = Choice.AFTER.from(each.trigger.after(), occurrence);
-            context.agenda.begin(
-                    simulation.now() + Math.max(TRIGGER_DELAY, after),
-                    () -> execution.begin(each.planned, reporter, null, occurrence, each.outcome));
-        }
     }
 
     /** Returns the faults that have started so far, in order. */
@@ -404,7 +284,7 @@ public final class FaultInjector {
     /** Returns the faults with an effect that each entry of the plan has started, and last the random faults. */
     @API(status = INTERNAL)
     public Stream<List<ExecutedFault>> effectiveByEntry() {
-        return Stream.concat(outcomes.stream().map(FaultOutcome::occurrences), Stream.of(execution.random()))
+        return Stream.concat(schedule.outcomes().stream().map(FaultOutcome::occurrences), Stream.of(execution.random()))
                 .map(entry -> entry.stream()
                         .filter(occurrence -> occurrence.whyIneffective() == null)
                         .map(execution::executed)
@@ -414,7 +294,7 @@ public final class FaultInjector {
     /** Returns the planned faults that an event has started. */
     @API(status = INTERNAL)
     public List<ExecutedFault> triggered() {
-        return outcomes.stream()
+        return schedule.outcomes().stream()
                 .filter(FaultOutcome::isTriggered)
                 .flatMap(outcome -> outcome.occurrences().stream())
                 .map(execution::executed)
@@ -424,7 +304,7 @@ public final class FaultInjector {
     /** Returns the planned faults whose end or restart the heal has cancelled. */
     @API(status = INTERNAL)
     public List<ExecutedFault> prolonged() {
-        return outcomes.stream()
+        return schedule.outcomes().stream()
                 .flatMap(outcome -> outcome.occurrences().stream())
                 .filter(occurrence -> occurrence.isProlonged && !core.containsAll(context.roster.servers()))
                 .map(execution::executed)
@@ -448,18 +328,7 @@ public final class FaultInjector {
      * commands that no server acted on.
      */
     public List<String> neverFired() {
-        List<String> never = new ArrayList<>();
-        for (Waiting each : waiting) {
-            if (each.fired == 0) {
-                never.add(each.planned.fault().kind() + ": " + neverReported(each.trigger));
-            }
-        }
-        never.addAll(execution.missed());
-        return never;
-    }
-
-    private String neverReported(Trigger trigger) {
-        return "no node reported " + trigger + (context.isHealed() ? " before the heal" : "");
+        return schedule.neverFired();
     }
 
     /**
@@ -474,21 +343,7 @@ public final class FaultInjector {
                         ? "the faults were healed at " + Durations.format(heal.at())
                         : "the run ended at " + Durations.format(simulation.now()))
                 + ", before it was due";
-        List<IneffectiveFault> all = new ArrayList<>();
-        for (FaultOutcome outcome : outcomes) {
-            if (isComplete || outcome.isFinal()) {
-                String neverDue = waiting.stream()
-                        .filter(each -> each.outcome == outcome && each.fired == 0)
-                        .map(each -> neverReported(each.trigger))
-                        .findFirst()
-                        .orElse(tooLate);
-                IneffectiveFault fault = outcome.ineffective(neverDue);
-                if (fault != null) {
-                    all.add(fault);
-                }
-            }
-        }
-        return all;
+        return schedule.ineffective(isComplete, tooLate);
     }
 
     /** Returns descriptions of the nemesis faults that were skipped because the system is not required to survive them. */

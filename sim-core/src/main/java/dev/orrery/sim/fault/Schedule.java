@@ -1,0 +1,195 @@
+package dev.orrery.sim.fault;
+
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.Simulation;
+import dev.orrery.sim.fault.Draws.Choice;
+import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.random.Mix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The schedule that decides when each planned or random fault starts. {@link Execution} then carries the fault out. */
+final class Schedule {
+    /** Delay in nanoseconds from a report to the fault that it triggers: the handler that reported finishes first. */
+    private static final long TRIGGER_DELAY = 1;
+
+    private final Simulation simulation;
+    private final FaultContext context;
+    private final Execution execution;
+    private final Draws draws;
+    private final List<Waiting> waiting = new ArrayList<>();
+    private final List<FaultOutcome> outcomes = new ArrayList<>();
+
+    Schedule(Simulation simulation, FaultContext context, Execution execution) {
+        this.simulation = simulation;
+        this.context = context;
+        this.execution = execution;
+        draws = new Draws(simulation.seed());
+        simulation.observe(new EventTrigger());
+    }
+
+    /** Schedules a fault at its time, at its intervals, or for the reports that trigger it. */
+    void add(PlannedFault planned) {
+        long key = draws.key(planned);
+        FaultOutcome outcome = new FaultOutcome(outcomes.size(), planned);
+        outcomes.add(outcome);
+        if (planned.timing() instanceof Timing.At at) {
+            context.agenda.begin(
+                    context.origin + at.time(),
+                    () -> execution.begin(planned, null, null, Draws.occurrence(key, 0), outcome));
+        } else if (planned.timing() instanceof Timing.Every every) {
+            context.agenda.begin(context.origin + every.first(), () -> repeat(planned, every, key, 0, outcome));
+        } else if (planned.timing() instanceof Timing.When when) {
+            waiting.add(new Waiting(planned, when.trigger(), key, outcome));
+        }
+    }
+
+    private void repeat(PlannedFault planned, Timing.Every every, long key, long before, FaultOutcome outcome) {
+        if (context.isHealed()) {
+            return;
+        }
+        long occurrence = Draws.occurrence(key, before);
+        execution.begin(planned, null, null, occurrence, outcome);
+        if (before + 1 < every.times()) {
+            long next = simulation.now() + Choice.PERIOD.from(every.period(), occurrence);
+            context.agenda.begin(next, () -> repeat(planned, every, key, before + 1, outcome));
+        }
+    }
+
+    /**
+     * Schedules random faults until the heal.
+     *
+     * @param horizon the nanoseconds with which the lengths of the faults scale
+     * @param special further kinds of fault that the system supports
+     */
+    void add(Nemesis nemesis, long horizon, List<RandomFault> special) {
+        nextEpisode(
+                nemesis,
+                new NemesisScript(nemesis, simulation.seed().key("nemesis"), horizon, special),
+                new BudgetCheck(nemesis.budget(), context));
+    }
+
+    private void nextEpisode(Nemesis nemesis, NemesisScript script, BudgetCheck budget) {
+        if (context.isHealed()) {
+            return;
+        }
+        NemesisScript.Episode episode = script.next(simulation.now());
+        Aim aim = new Aim(
+                context,
+                nemesis.targets(),
+                Mix.combine(simulation.seed().key("aim"), episode.begin() - context.origin));
+        for (PlannedFault planned : episode.faults()) {
+            long key = draws.key(planned);
+            Timing.At at = (Timing.At) planned.timing();
+            context.agenda.begin(at.time(), () -> beginRandom(planned, aim, budget, key));
+        }
+        context.agenda.begin(episode.end(), () -> nextEpisode(nemesis, script, budget));
+    }
+
+    private void beginRandom(PlannedFault planned, Aim aim, BudgetCheck budget, long key) {
+        Optional<List<NodeId>> aimed = aim.nodes(planned.fault(), key);
+        if (aimed.isEmpty() || !aimed.get().isEmpty()) {
+            execution.begin(
+                    new Participants(context, key).include(planned, aimed.orElse(List.of())), null, budget, key, null);
+        }
+    }
+
+    /** Returns an outcome for each planned fault, in the order of the plan. */
+    List<FaultOutcome> outcomes() {
+        return outcomes;
+    }
+
+    /** Describes the planned faults that did not occur. */
+    List<String> neverFired() {
+        List<String> never = new ArrayList<>();
+        for (Waiting each : waiting) {
+            if (each.fired == 0) {
+                never.add(each.planned.fault().kind() + ": " + neverReported(each.trigger));
+            }
+        }
+        never.addAll(execution.missed());
+        return never;
+    }
+
+    private String neverReported(Trigger trigger) {
+        return "no node reported " + trigger + (context.isHealed() ? " before the heal" : "");
+    }
+
+    /**
+     * Returns the planned faults that never fired or had no effect.
+     *
+     * @param tooLate the reason for a fault whose time did not come
+     */
+    List<IneffectiveFault> ineffective(boolean isComplete, String tooLate) {
+        List<IneffectiveFault> all = new ArrayList<>();
+        for (FaultOutcome outcome : outcomes) {
+            if (isComplete || outcome.isFinal()) {
+                String neverDue = waiting.stream()
+                        .filter(each -> each.outcome == outcome && each.fired == 0)
+                        .map(each -> neverReported(each.trigger))
+                        .findFirst()
+                        .orElse(tooLate);
+                IneffectiveFault fault = outcome.ineffective(neverDue);
+                if (fault != null) {
+                    all.add(fault);
+                }
+            }
+        }
+        return all;
+    }
+
+    /** A fault that waits for a report. */
+    private static final class Waiting {
+        final PlannedFault planned;
+        final Trigger trigger;
+        final long key;
+        final FaultOutcome outcome;
+        long fired;
+
+        Waiting(PlannedFault planned, Trigger trigger, long key, FaultOutcome outcome) {
+            this.outcome = outcome;
+            this.planned = planned;
+            this.trigger = trigger;
+            this.key = key;
+        }
+    }
+
+    /** The observer that begins the faults triggered by reports. */
+    private final class EventTrigger implements Observer {
+        @Override
+        public void role(NodeId node, String role, long at) {
+            reported(Trigger.Source.ROLE, node, role, "", 0);
+        }
+
+        @Override
+        public void state(NodeId node, String name, long value, long at) {
+            reported(Trigger.Source.STATE, node, name, "", value);
+        }
+
+        @Override
+        public void note(NodeId node, String event, String field, long value, long at) {
+            reported(Trigger.Source.EVENT, node, event, field, value);
+        }
+
+        private void reported(Trigger.Source source, NodeId node, String name, String field, long value) {
+            if (context.isHealed()) {
+                return;
+            }
+            for (int i = 0; i < waiting.size(); i++) {
+                Waiting each = waiting.get(i);
+                if (each.fired < each.trigger.times() && each.trigger.matches(source, name, field, value)) {
+                    fire(each, context.roster.principal(node));
+                }
+            }
+        }
+
+        private void fire(Waiting each, NodeId reporter) {
+            long occurrence = Draws.occurrence(each.key, each.fired++);
+            long after = Choice.AFTER.from(each.trigger.after(), occurrence);
+            context.agenda.begin(
+                    simulation.now() + Math.max(TRIGGER_DELAY, after),
+                    () -> execution.begin(each.planned, reporter, null, occurrence, each.outcome));
+        }
+    }
+}
