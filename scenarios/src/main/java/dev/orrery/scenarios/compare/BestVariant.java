@@ -12,7 +12,7 @@ import java.util.function.Function;
  * The choice among all variants, including the baseline.
  *
  * @param leaders the variants that no other variant is better than
- * @param sentence the advice, with what it costs
+ * @param sentence the advice, with what it gains and costs
  */
 public record BestVariant(List<Variant> leaders, String sentence) {
     private static final int MAX_NAMES = 4;
@@ -56,10 +56,17 @@ public record BestVariant(List<Variant> leaders, String sentence) {
                 clauses.add("it beats " + label.apply(other.variant())
                         + " on an internal metric, not on the results for clients");
             }
+            List<String> changes = new ArrayList<>();
+            if (win.words().equals(VariantResult.BETTER)) {
+                changes.add(win.reason());
+            }
             List<String> costs = win.costs().limit(MAX_COSTS).toList();
             if (!costs.isEmpty()) {
-                clauses.add("compared with " + label.apply(other.variant()) + ", "
-                        + (ties.isEmpty() ? "it" : labels.get(0)) + " costs " + Counted.listed(costs));
+                changes.add(Counted.listed(costs));
+            }
+            if (!changes.isEmpty()) {
+                clauses.add((ties.isEmpty() ? "" : labels.get(0) + " ") + "compared with "
+                        + label.apply(other.variant()) + ": " + String.join(", but ", changes));
             }
         });
         return new BestVariant(variants, String.join("; ", clauses));

@@ -156,4 +156,18 @@ final class ComparedMetricsTest {
         assertEquals(variants.subList(0, 1), best.leaders(), "seeds 0 to 11");
         assertEquals(isQualified, best.sentence().contains("for clients"), best::sentence);
     }
+
+    @Test
+    void adviceHasTheMeasurementThatDecided() {
+        String keys = "system: {name: load-balancer}, workload: {name: requests}, network: {latency: %s}";
+        List<Variant> variants = List.of(
+                new Variant("far", subject(keys.formatted("20ms"))),
+                new Variant("near", subject(keys.formatted("1ms"))));
+        Comparison comparison = PairedRuns.compare(
+                new ComparisonState(variants, SeedRange.parse("12")), 1, Long.MAX_VALUE, Progress.NONE, () -> {});
+
+        String gain = comparison.results().get(0).reason();
+        assertFalse(gain.isEmpty(), "seeds 0 to 11");
+        assertTrue(comparison.best().sentence().contains(gain), comparison.best()::sentence);
+    }
 }
