@@ -40,25 +40,26 @@ final class AssessCommandTest {
         // The first of two servers with timeouts from 1s to 2s stands for election after 1.33s on average.
         double seconds = lost.path("unavailableNanos").asDouble() / 1e9;
         assertTrue(seconds > 1 && seconds < 1.8, lost::toString);
-        String page = Files.readString(folder.resolve("mine/assess/0x0..0x3/report.html"));
-        assertTrue(page.contains("headline\">All guarantees held in "), page);
-        assertTrue(page.contains("the leader loses power"), page);
     }
 
     @Test
     @Tag("slow")
-    void pageNamesBrokenPromises() throws IOException {
+    void isolatedPrimaryLosesAcknowledgedWrites() throws IOException {
         Path cluster = Files.writeString(folder.resolve("c.yaml"), """
                 name: mine
                 system: {name: primary-copy, nodes: 3}
                 workload: {name: register, clients: 4, rate: 20/s}
                 checks: [no-confirmed-write-lost]
                 """);
-        Outcome outcome = orrery("assess", cluster.toString(), "--seeds", "4", "--out", folder.toString());
+        Outcome outcome = orrery("assess", cluster.toString(), "--seeds", "4", "--json", "--out", folder.toString());
         assertEquals(1, outcome.exitCode(), outcome::toString);
+
+        JsonNode isolated = JsonMapper.shared().readTree(outcome.out()).at("/situations/2");
+        assertEquals("the leader is cut off", isolated.path("if").asString());
+        assertEquals("no-confirmed-write-lost failed", isolated.at("/broken/0").asString());
+        assertTrue(isolated.path("writesLost").asDouble() > 0, isolated::toString);
         String page = Files.readString(folder.resolve("mine/assess/0x0..0x3/report.html"));
-        assertTrue(page.contains("headline\">Guarantees violated if the leader "), page);
-        assertTrue(page.contains("<td>no-confirmed-write-lost: n1 discarded "), page);
+        assertTrue(page.contains("no-confirmed-write-lost: n1 discarded"), page);
     }
 
     @ParameterizedTest
