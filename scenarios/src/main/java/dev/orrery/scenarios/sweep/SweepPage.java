@@ -138,6 +138,9 @@ final class SweepPage {
             if (verdict == Verdict.FAIL) {
                 page.sectionCommand("Shrink", command("shrink", group.shortest()));
                 page.sectionCommand("Explain", command("explain", group.shortest()));
+                if (group.shortest() != group.smallest()) {
+                    page.note("Reproduce has the smallest seed. Shrink and Explain have the seed of the shortest run.");
+                }
             }
         }
         if (groups.size() > MAX_GROUPS) {

@@ -80,7 +80,8 @@ final class FaultWarnings {
                 ? "none was due and possible in this time; "
                         + (faults.isAimed() ? "make sure that a node matches 'nemesis.targets', or " : "")
                         + "raise 'duration' or 'nemesis.intensity'"
-                : "for example, " + reasons.get(random.get(0).id());
+                : "the first was " + random.get(0).planned().fault().kind() + ", and "
+                        + reasons.get(random.get(0).id());
         return Optional.of(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", !random.isEmpty(), reason));
     }
 
