@@ -134,7 +134,7 @@ public final class ImpactReport {
         Map<String, String> cells = new LinkedHashMap<>();
         cells.put("period", title);
         cells.put("requests", Format.count(counts.due()));
-        cells.put("failed", counts.missed() == 0 ? "-" : Format.count(counts.missed()));
+        cells.put("not ok", counts.missed() == 0 ? "-" : Format.count(counts.missed()));
         return cells;
     }
 
@@ -147,7 +147,7 @@ public final class ImpactReport {
         List<String> lines = new ArrayList<>();
         if (rows.stream().anyMatch(row -> row.requests().missed() + row.slow() > 0) && impact.slowFrom() > 0) {
             // A contender for a lock is meant to wait once it has asked.
-            lines.add("failed: no success in time. slow: waited " + Durations.brief(impact.slowFrom()) + " or more"
+            lines.add("not ok: no success in time. slow: waited " + Durations.brief(impact.slowFrom()) + " or more"
                     + (impact.operation().equals(LatencyFigures.ALL) ? "" : " before it asked for the lock")
                     + ". first, last: when such a request was due");
         }

@@ -88,7 +88,7 @@ public final class SimulationReport {
                                 "If it dies, " + outcome(PolicyComparison.DEAD),
                                 "If it answers " + ProxyScenario.ERROR_PERCENT + "% of its requests with 503, "
                                         + failures(comparison.of(PolicyComparison.FAILING, baseline.policy()))
-                                        + " of requests fail.",
+                                        + " of all requests fail.",
                                 advice())
                         : broken.values());
         return lines;
@@ -227,7 +227,7 @@ public final class SimulationReport {
 
     private String outcome(String condition) {
         Prediction result = comparison.under(condition).get(0);
-        String failures = result.likely().errors() == 0 ? "" : failures(result) + " of requests fail, and ";
+        String failures = result.likely().errors() == 0 ? "" : failures(result) + " of all requests fail, and ";
         String lowest = "p99 is at least " + Durations.brief(result.range(0.99).getMin());
         if (result.overload().equals("yes")) {
             return failures + "a server is overloaded, so its queue keeps growing.";
