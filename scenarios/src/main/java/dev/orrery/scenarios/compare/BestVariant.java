@@ -50,25 +50,20 @@ public record BestVariant(List<Variant> leaders, String sentence) {
                 .anyMatch(each -> each.kind().isShareOfRuns())) {
             clauses.add(ties.isEmpty() ? "not all of its runs pass" : "at least one has runs that do not pass");
         }
-        all.stream().filter(other -> !leaders.contains(other)).findFirst().ifPresent(other -> {
+        for (VariantRuns other :
+                all.stream().filter(each -> !leaders.contains(each)).toList()) {
             VariantResult win = VariantResult.of(other, leaders.get(0), measures.stream());
-            if (ties.isEmpty() && win.decidingRank() == Rank.INTERNAL) {
-                clauses.add("it beats " + label.apply(other.variant())
-                        + " on an internal metric, not on the results for clients");
-            }
-            List<String> changes = new ArrayList<>();
             if (win.words().equals(VariantResult.BETTER)) {
-                changes.add(win.reason());
+                String loser = label.apply(other.variant());
+                if (ties.isEmpty() && win.decidingRank() == Rank.INTERNAL) {
+                    clauses.add("it beats " + loser + " on an internal metric, not on the results for clients");
+                }
+                List<String> costs = win.costs().limit(MAX_COSTS).toList();
+                clauses.add((ties.isEmpty() ? "" : labels.get(0) + " ") + "compared with " + loser + ": " + win.reason()
+                        + (costs.isEmpty() ? "" : ", but " + Counted.listed(costs)));
+                break;
             }
-            List<String> costs = win.costs().limit(MAX_COSTS).toList();
-            if (!costs.isEmpty()) {
-                changes.add(Counted.listed(costs));
-            }
-            if (!changes.isEmpty()) {
-                clauses.add((ties.isEmpty() ? "" : labels.get(0) + " ") + "compared with "
-                        + label.apply(other.variant()) + ": " + String.join(", but ", changes));
-            }
-        });
+        }
         return new BestVariant(variants, String.join("; ", clauses));
     }
 
