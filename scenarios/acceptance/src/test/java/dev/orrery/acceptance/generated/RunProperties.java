@@ -101,10 +101,10 @@ record RunProperties(Workspace space) {
                 }
             }
         }
-        // The terminal shows some rows of the page's table.
+        // The terminal folds the other rows of the table sooner than the page does.
         terminal.out()
                 .lines()
-                .filter(line -> line.matches(" {2}(no fault|\\d).*  [\\d.]+% of .*"))
+                .filter(line -> line.startsWith("  no fault  "))
                 .forEach(row -> assertContains(page, row));
     }
 
