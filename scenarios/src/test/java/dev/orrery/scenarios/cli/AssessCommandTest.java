@@ -40,6 +40,8 @@ final class AssessCommandTest {
         // The first of two servers with timeouts from 1s to 2s stands for election after 1.33s on average.
         double seconds = lost.path("unavailableNanos").asDouble() / 1e9;
         assertTrue(seconds > 1 && seconds < 1.8, lost::toString);
+        String page = Files.readString(folder.resolve("mine/assess/0x0..0x3/report.html"));
+        assertTrue(page.contains("All guarantees held"), page);
     }
 
     @Test
@@ -59,6 +61,7 @@ final class AssessCommandTest {
         assertEquals("no-confirmed-write-lost failed", isolated.at("/broken/0").asString());
         assertTrue(isolated.path("writesLost").asDouble() > 0, isolated::toString);
         String page = Files.readString(folder.resolve("mine/assess/0x0..0x3/report.html"));
+        assertTrue(page.contains("Guarantees violated if the leader"), page);
         assertTrue(page.contains("no-confirmed-write-lost: n1 discarded"), page);
     }
 
