@@ -42,6 +42,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
     private static final String REPLICAS = "$replicas";
     private static final String LOCK_SERVICE = "lock-service";
 
+    /** The roles of the servers that do not lead. */
     private static final List<String> FOLLOWERS = List.of("follower", "copy", "replica");
 
     /** The keys whose effects would mix with a situation's. */

@@ -41,7 +41,7 @@ final class DrawnFaults {
     /** The kinds of faults that hit clients. */
     private static final List<String> OF_CLIENTS = List.of("kill", "stop", "pause", "slow", "partition", "clog");
 
-    /** The same for a client. */
+    /** The role of a client on which the others depend. */
     private static final String HOLDER = "holder";
 
     /** The maximum number of times that a fault happens. */
