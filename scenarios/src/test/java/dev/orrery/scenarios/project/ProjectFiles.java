@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class ProjectFiles {
 
     /** The files and folders that are not in a fresh clone. */
-    private static final List<String> NOT_SOURCES = List.of(".git", "target");
+    private static final List<String> NOT_SOURCES = List.of(".git", "target", "node_modules");
 
     /** The folder of runs, which commands create in the present folder. */
     private static final Path RUNS = Path.of("runs");
