@@ -194,8 +194,11 @@ final class MetricSummary {
             addFigure(
                     "moved",
                     balance.movedPercent() + "% of " + balance.item()
-                            + (balance.changes().size() == 1 ? " in " : ", summed over ")
-                            + Format.count(balance.changes().size(), "membership change")
+                            + (balance.changes().size() == 1
+                                    ? " in the membership change "
+                                            + balance.changes().get(0).name()
+                                    : ", summed over "
+                                            + Format.count(balance.changes().size(), "membership change"))
                             + "; a balanced placement would move " + balance.minimumPercent() + "%");
         }
     }
