@@ -4,6 +4,7 @@ import dev.orrery.sim.request.Request.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -56,6 +57,11 @@ public final class RequestLedger {
         return map(request -> request.outcome() == Outcome.IN_PROGRESS && condition.test(request)
                 ? request.ending(request.endedAt(), Outcome.OVERDUE, request.workNanos())
                 : request);
+    }
+
+    /** Returns the ledger as it would be if the requests in progress finished at the recent rate; empty if they form no queue. */
+    public Optional<RequestLedger> drained() {
+        return Drain.of(all, end).map(this::with);
     }
 
     /** Returns the ledger with a change applied to each request. */

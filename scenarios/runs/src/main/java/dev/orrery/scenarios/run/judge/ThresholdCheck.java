@@ -148,6 +148,9 @@ public final class ThresholdCheck {
         if (threshold.isUpperLimit() && metrics.isCutShort(metric)) {
             return "still growing at the end of the run: use a longer duration";
         }
+        if (isMissedAfterDraining()) {
+            return "requests that were still queued at the end of the run would miss the limit: use a longer duration";
+        }
         if (measure.isShare()) {
             RequestCounts atWorst =
                     measured.ledger().assumingOverdue(stalledAtTheEnd()).counts();
@@ -173,8 +176,8 @@ public final class ThresholdCheck {
         if (timed.stream().noneMatch(Request::succeeded)) {
             return "no request succeeded";
         }
-        if (isMissedIfEndless(timed, request -> request.timedOut() && request.isFinished())) {
-            return "requests timed out before they reached the limit: raise the clients' timeout";
+        if (isMissedIfEndless(timed, measured::wasGivenUp)) {
+            return "requests timed out before they reached the limit: raise the timeout that ended them";
         }
         return isMissedIfEndless(
                         timed,
@@ -231,6 +234,20 @@ public final class ThresholdCheck {
         return measured.mayHideOutage(threshold.limit().longValue())
                 ? "an outage may have started or ended between two requests: raise the request rate"
                 : null;
+    }
+
+    /** Returns whether a latency or a percentage of requests would miss its limit once the queue at the end of the run has drained. */
+    private boolean isMissedAfterDraining() {
+        MetricKind measure = threshold.kind();
+        if (!measure.isShare() && (!measure.isLatency() || threshold.f().equals(Threshold.STABLE))) {
+            return false;
+        }
+        return measured.drained(measured.ledger())
+                .flatMap(drained -> measure.isShare()
+                        ? measure.of(drained.counts())
+                        : threshold.statistic(LatencyDistribution.of(MetricValues.timed(drained, threshold.f()))))
+                .filter(value -> !threshold.holds(threshold.convert(value)))
+                .isPresent();
     }
 
     /** Returns whether a latency would miss its upper limit if the matching requests had waited longer. One such request decides a mean. */

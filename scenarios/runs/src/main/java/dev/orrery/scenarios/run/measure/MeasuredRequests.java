@@ -332,14 +332,39 @@ public class MeasuredRequests {
 
     /** Returns the latency in nanoseconds from which an operation's percentiles are lower bounds, given its timed requests in a part of the ledger. */
     Optional<Long> atLeastFrom(RequestLedger part, String operation, List<Request> timed) {
-        // A stalled request is not timed until it is the slowest. The clients of a lock are meant to wait.
+        // A request in progress is not timed until it is the slowest. The clients of a lock are meant to wait.
+        boolean isQueued = hidesHigherP99(part, operation, timed);
         RequestLedger stalled = part.only(request -> request.outcome() == Request.Outcome.IN_PROGRESS
                 && (operation.equals(Threshold.ALL_OPERATIONS) || request.name().equals(operation))
-                && lockStep(request.name()) == null
-                && isUnusuallyLong(request.latency()));
-        return Stream.concat(part.with(timed).only(Request::isCutShort).all().stream(), stalled.due().stream())
+                && (isQueued || (lockStep(request.name()) == null && isUnusuallyLong(request.latency()))));
+        RequestLedger cutShort = part.with(timed).only(request -> request.isCutShort() || wasGivenUp(request));
+        return Stream.concat(cutShort.all().stream(), stalled.due().stream())
                 .map(Request::latency)
                 .min(Long::compare);
+    }
+
+    /** Returns whether the requests that are still queued would raise the p99 of the timed requests by more than a tenth. */
+    private boolean hidesHigherP99(RequestLedger part, String operation, List<Request> timed) {
+        return !timed.isEmpty()
+                && drained(part)
+                        .map(drained -> MetricValues.timed(drained, operation))
+                        .filter(all -> !all.isEmpty()
+                                && LatencyDistribution.of(all).quantile(0.99)
+                                        > 1.1 * LatencyDistribution.of(timed).quantile(0.99))
+                        .isPresent();
+    }
+
+    /** Returns a part of the ledger as it would be after its queue has drained; empty if it has no queue. A standby is meant to wait. */
+    public Optional<RequestLedger> drained(RequestLedger part) {
+        return electionOrJob == null ? part.drained() : Optional.empty();
+    }
+
+    /** Returns whether a request ended in a timeout, either its client's or, after an unusually long wait, a server's or an attempt's. */
+    public boolean wasGivenUp(Request request) {
+        return request.isFinished()
+                && (request.timedOut()
+                        || (request.outcome() == Request.Outcome.UNKNOWN
+                                && isUnusuallyLong(request.latency() - request.workNanos())));
     }
 
     private long possibleLength(Outages.Outage seen, boolean endsInFailure, long nextRequest) {
