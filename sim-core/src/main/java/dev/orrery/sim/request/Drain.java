@@ -4,7 +4,10 @@ import dev.orrery.sim.request.Request.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * An estimate of when the requests in progress would have finished: in the order in which they were due, and at the rate of the responses
@@ -19,37 +22,55 @@ final class Drain {
     private Drain() {}
 
     /**
-     * Returns the requests with an estimated end for each request in progress; empty if there is no queue or no rate.
+     * Returns the requests with an estimated end for each queued request; empty if no operation has a queue and a rate.
      *
      * @param end the end of the run, in nanoseconds
      */
     static Optional<List<Request>> of(List<Request> requests, long end) {
-        List<Request> waiting = new ArrayList<>(RequestLedger.select(requests, Drain::isInProgress));
+        // Each operation drains separately, because a read need not wait for the slower writes.
+        Map<String, List<Request>> waiting = RequestLedger.select(requests, Drain::isInProgress).stream()
+                .sorted(Comparator.comparingLong(Request::dueAt))
+                .collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()));
+        waiting.replaceAll((name, queue) -> finished(queue, requests, end));
+        waiting.values().removeIf(List::isEmpty);
         if (waiting.isEmpty()) {
             return Optional.empty();
         }
-        waiting.sort(Comparator.comparingLong(Request::dueAt));
-        long since = waiting.get(0).dueAt();
+        List<Request> drained = new ArrayList<>(requests);
+        drained.removeIf(request -> isInProgress(request) && waiting.containsKey(request.name()));
+        waiting.values().forEach(drained::addAll);
+        return Optional.of(drained);
+    }
 
+    /** Returns one operation's requests in progress as successes; none if they are no queue or have no rate. */
+    private static List<Request> finished(List<Request> queue, List<Request> all, long end) {
+        Request oldest = queue.get(0);
         long responses = 0;
         long fastest = Long.MAX_VALUE;
-        for (Request request : requests) {
-            responses += request.isFinished() && request.endedAt() > since ? request.count() : 0;
-            fastest = request.succeeded() ? Math.min(fastest, request.latency()) : fastest;
+        for (Request request : all) {
+            if (request.isFinished() && request.name().equals(oldest.name())) {
+                responses += request.endedAt() > oldest.dueAt() ? size(request) : 0;
+                fastest = request.succeeded() ? Math.min(fastest, request.latency()) : fastest;
+            }
         }
         // Without a queue, the number of requests in progress varies only by chance.
-        if (responses < MIN_RESPONSES || (end - since) / 2 < fastest) {
-            return Optional.empty();
+        long waited = end - oldest.dueAt();
+        if (responses < MIN_RESPONSES || waited / 2 < fastest) {
+            return List.of();
         }
 
-        List<Request> drained = new ArrayList<>(RequestLedger.select(requests, request -> !isInProgress(request)));
-        double nanosPerResponse = (double) (end - since) / responses;
-        long position = 0;
-        for (Request request : waiting) {
-            position += request.count();
-            drained.add(request.ending(end + (long) (position * nanosPerResponse), Outcome.OK, request.workNanos()));
+        List<Request> finished = new ArrayList<>();
+        double position = 0;
+        for (Request request : queue) {
+            position += size(request);
+            finished.add(request.ending(end + (long) (position * waited / responses), Outcome.OK, request.workNanos()));
         }
-        return Optional.of(drained);
+        return finished;
+    }
+
+    /** Returns the number of requests that an entry stands for, including a step that is not counted for its sequence. */
+    private static long size(Request request) {
+        return Math.max(1, request.count());
     }
 
     private static boolean isInProgress(Request request) {

@@ -86,6 +86,20 @@ final class CutShortLatencyTest {
         assertFalse(isLowerBound(result, latency(result).p99()));
     }
 
+    @Test
+    void readsDoNotQueueBehindSlowerWrites() {
+        assertEquals(Verdict.PASS, verdict(run("""
+                name: pool
+                system: {name: dynamo-kv, nodes: 3}
+                network: {latency: 2ms}
+                disk: {sync: 40ms}
+                warm-up: 1s
+                duration: 5s
+                workload: {name: mv-register, rate: 400/s, keys: 2000, mix: {read: 50, write: 50}}
+                thresholds: {read-latency.max: < 20ms}
+                """)));
+    }
+
     /** The coordinator gives up on 0.7% of the requests after 500 ms, and some others succeed a little later. */
     @ParameterizedTest
     @CsvSource({"p999, INCONCLUSIVE", "p90, PASS"})
