@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Latencies that the end of the run or a server's timeout cut short, with seed 1. The pool can serve 200 requests per second. */
+/** Latencies that the end of the run or an attempt's timeout cut short, with seed 1. The pool can serve 200 requests per second. */
 final class CutShortLatencyTest {
 
     private static RunResult run(String text) {
@@ -100,10 +100,10 @@ final class CutShortLatencyTest {
                 """)));
     }
 
-    /** The coordinator gives up on 0.7% of the requests after 500 ms, and some others succeed a little later. */
+    /** Clients give up 0.7% of the requests after one attempt of 500 ms, and some others succeed a little later. */
     @ParameterizedTest
     @CsvSource({"p999, INCONCLUSIVE", "p90, PASS"})
-    void timeoutOfAServerIsALowerBound(String statistic, Verdict expected) {
+    void timeoutOfAnAttemptIsALowerBound(String statistic, Verdict expected) {
         assertEquals(expected, verdict(run("""
                 name: pool
                 system: {name: dynamo-kv, nodes: {count: 6, zones: [a, b, c]}}

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.observe.RunOptions;
@@ -120,13 +121,15 @@ final class TransactionsTest {
                 faults:
                   - kill: {target: {nodes: [n1]}, restart-after: 10s}
                     at: 1s
-                thresholds: {op-latency.max: "< 1s"}
                 """.formatted(time);
         Scenario scenario =
                 Objects.requireNonNull(ScenarioReader.read("lost", text).scenario());
-        RunResult result = Runs.run(Subject.of(scenario, text), new Seed(1), RunOptions.LEAN)
+        RunResult result = Runs.run(Subject.of(scenario, text), new Seed(1), RunOptions.DEFAULT)
                 .result();
         assertTrue(result.outcome().expected(), () -> result.outcome().reason());
+        long longest =
+                result.requests().latency(LatencyFigures.ALL).orElseThrow().max();
+        assertTrue(longest < 1_000_000_000, () -> "seed 1: " + longest);
     }
 
     @ParameterizedTest

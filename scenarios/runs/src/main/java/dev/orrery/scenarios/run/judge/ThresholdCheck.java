@@ -177,7 +177,7 @@ public final class ThresholdCheck {
             return "no request succeeded";
         }
         if (isMissedIfEndless(timed, measured::wasGivenUp)) {
-            return "requests timed out before they reached the limit: raise the timeout that ended them";
+            return "requests timed out before they reached the limit: raise 'workload.timeout', or the shorter timeout of an attempt";
         }
         return isMissedIfEndless(
                         timed,
