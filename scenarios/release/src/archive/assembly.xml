@@ -68,6 +68,7 @@
         <include>algorithms/src/main/java/dev/orrery/algorithms/raft/Leader.java</include>
         <include>sim-core/src/main/java/dev/orrery/sim/network/Network.java</include>
         <include>sim-core/src/main/java/dev/orrery/sim/fault/FaultInjector.java</include>
+        <include>sim-core/src/main/java/dev/orrery/sim/fault/Schedule.java</include>
         <include>sim-core/src/main/java/dev/orrery/sim/check/linearizability/LinearizabilityCheck.java</include>
         <include>reports/src/main/java/dev/orrery/reports/page/Page.java</include>
         <include>algorithms/src/main/java/dev/orrery/algorithms/lock/redlock/RedlockClient.java</include>
@@ -75,6 +76,7 @@
       </includes>
       <excludes>
         <exclude>**/target/**</exclude>
+        <exclude>**/node_modules/**</exclude>
         <exclude>examples/*/runs/**</exclude>
         <exclude>examples/maelstrom/*.py</exclude>
         <exclude>examples/maelstrom/build</exclude>
