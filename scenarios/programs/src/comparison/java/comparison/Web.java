@@ -199,14 +199,18 @@ public final class Web {
     }
 
     static void cancelledRequest() throws Exception {
+        CountDownLatch arrived = new CountDownLatch(1);
         String u = serve(e -> {
+            arrived.countDown();
             sleep(2000);
             answer(e, 200, "");
         });
         var f = HttpClient.newHttpClient().sendAsync(to(u).build(), BodyHandlers.ofString());
-        sleep(50);
-        print(f.cancel(true) + " " + f.isCancelled());
-        attempt("join", f::join);
+        arrived.await();
+        print(f.cancel(true) + " " + f.isDone());
+        // The common pool races with this thread to complete the future, and wraps the exception if it wins.
+        Throwable thrown = f.handle((response, failure) -> failure).join();
+        print((thrown instanceof CompletionException ? thrown.getCause() : thrown).getClass());
     }
 
     static void interruptedSend() throws Exception {
