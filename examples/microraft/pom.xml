@@ -13,7 +13,7 @@
     <dependency>
       <groupId>dev.orrery</groupId>
       <artifactId>sim-core</artifactId>
-      <version>0.7.0</version>
+      <version>0.8.0</version>
       <scope>provided</scope>
     </dependency>
     <!-- The orrery program contains this library, so you need not add it to the CLASSPATH. -->
