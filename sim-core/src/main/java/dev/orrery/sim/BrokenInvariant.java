@@ -1,10 +1,7 @@
 package dev.orrery.sim;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /**
  * A record of an invariant that threw an exception and was not checked again. This also counts as a {@link Violation}, because either the
@@ -15,7 +12,6 @@ import org.apiguardian.api.API;
  * @param at virtual time in nanoseconds
  * @param event the event's position in the run, starting at 1, as counted by the digest
  */
-@API(status = STABLE, since = "0.1.0")
 public record BrokenInvariant(String invariant, Throwable thrown, long at, long event) {
 
     /** The classes that start a run or a check. The frames below them belong to a command or a test. */

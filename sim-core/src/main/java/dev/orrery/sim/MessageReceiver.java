@@ -1,9 +1,5 @@
 package dev.orrery.sim;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /**
  * A message type, paired with a role in which nodes received it.
  *
@@ -11,5 +7,4 @@ import org.apiguardian.api.API;
  * @param role the role that the receivers had reported, such as {@code leader}
  * @param late whether any of the messages was sent before its receiver took the role
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record MessageReceiver(String kind, String role, boolean late) {}

@@ -1,9 +1,5 @@
 package dev.orrery.sim;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /**
  * The message counts for one message type. Messages that were neither delivered nor lost are still in flight.
  *
@@ -13,5 +9,4 @@ import org.apiguardian.api.API;
  * @param lost number that were lost, rejected or corrupted, or whose receiver was down
  * @param duplicated number of duplicates made by the network
  */
-@API(status = STABLE, since = "0.1.0")
 public record MessageTraffic(String kind, long sent, long delivered, long lost, long duplicated) {}

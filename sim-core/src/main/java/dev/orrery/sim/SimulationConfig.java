@@ -1,10 +1,7 @@
 package dev.orrery.sim;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.disk.DiskConfig;
 import dev.orrery.sim.network.NetworkConfig;
-import org.apiguardian.api.API;
 
 /**
  * The configuration of a simulation's network, disks and event limits.
@@ -15,7 +12,6 @@ import org.apiguardian.api.API;
  *     many may happen in a virtual second, and 10,000 times as many in a run. So many consecutive events of one node must be
  *     100 ns apart on average. A run that exceeds a limit ends with an exception
  */
-@API(status = STABLE, since = "0.1.0")
 public record SimulationConfig(NetworkConfig network, DiskConfig disk, int stepBudget) {
     /**
      * The default configuration: a reliable network, the default disk, and at most a million events per instant. All messages have the same

@@ -1,18 +1,14 @@
 package dev.orrery.sim;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.runtime.RunFailure;
 import dev.orrery.sim.time.Durations;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An exception thrown when a run cannot continue, because a handler threw an exception or an event limit was exceeded. The message includes
  * the seed, the time and the node.
  */
-@API(status = STABLE, since = "0.2.0")
 public final class SimulationException extends RunFailure {
     private static final long serialVersionUID = 1;
 

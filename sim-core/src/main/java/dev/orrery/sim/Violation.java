@@ -1,9 +1,6 @@
 package dev.orrery.sim;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.node.NodeId;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +12,5 @@ import org.jspecify.annotations.Nullable;
  * @param at virtual time in nanoseconds
  * @param event the event's position in the run, starting at 1, as counted by the digest
  */
-@API(status = STABLE, since = "0.1.0")
 public record Violation(
         String invariant, String message, @Nullable NodeId node, long at, long event) {}

@@ -1,9 +1,6 @@
 package dev.orrery.algorithms.hashing;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.Locale;
-import org.apiguardian.api.API;
 
 /**
  * A range on the circle of all 2<sup>64</sup> unsigned hash values, with an exclusive start and an inclusive end. An arc may wrap around 0.
@@ -11,7 +8,6 @@ import org.apiguardian.api.API;
  * @param after the start of the arc, exclusive
  * @param to the end of the arc, inclusive; equal to {@code after} if the arc is the whole circle
  */
-@API(status = STABLE, since = "0.1.0")
 public record Arc(long after, long to) {
 
     /** Returns whether this arc contains the given hash. */

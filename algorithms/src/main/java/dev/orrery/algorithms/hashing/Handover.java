@@ -1,9 +1,6 @@
 package dev.orrery.algorithms.hashing;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * An arc whose keys move when the membership changes.
@@ -11,7 +8,6 @@ import org.apiguardian.api.API;
  * @param before the previous replicas, in order of preference
  * @param after the new replicas, in order of preference
  */
-@API(status = STABLE, since = "0.1.0")
 public record Handover(Arc arc, List<Member> before, List<Member> after) {
 
     /** Whether two lists name the same members in the same order; weights and zones do not matter. */

@@ -4,13 +4,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The division of all hashes into the arcs of a ring or the slots of a table. All keys of a part have the same nodes. */
 public final class HashSpace {
     /** A placement that may be a ring or a table. */
-    @API(status = API.Status.INTERNAL)
     public interface Source {
         /** Returns null for a placement that computes its nodes in another way. */
         @Nullable

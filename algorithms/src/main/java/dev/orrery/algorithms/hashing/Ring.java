@@ -1,13 +1,10 @@
 package dev.orrery.algorithms.hashing;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import com.dynatrace.hash4j.hashing.Hashing;
 import dev.orrery.sim.random.Mix;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A consistent hash ring with virtual nodes. Each member has several virtual nodes, which are points on the circle of all hashes. A key
@@ -19,7 +16,6 @@ import org.apiguardian.api.API;
  * <p>Sources: Karger et al., <i>Consistent Hashing and Random Trees</i>, STOC 1997; DeCandia et al., <i>Dynamo</i>, SOSP 2007, §4.2 for
  * virtual nodes and §4.3 for the preference list.
  */
-@API(status = STABLE, since = "0.1.0")
 public final class Ring extends CirclePlacement {
     private static final int MAX_POINTS = 1 << 30;
 

@@ -1,10 +1,7 @@
 package dev.orrery.algorithms.hashing;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * An entry in an algorithm's lookup table.
@@ -12,7 +9,6 @@ import org.apiguardian.api.API;
  * @param place a point, a slot or a bucket
  * @param owner the member that owns it
  */
-@API(status = STABLE, since = "0.1.0")
 public record TableEntry(String place, Member owner) {
 
     /** Returns the entries for numbered places, from 0; those without an owner (a negative index) are left out. */

@@ -1,12 +1,8 @@
 package dev.orrery.algorithms.lock;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.node.Clock;
-import org.apiguardian.api.API;
 
 /** The decisions that the locks' safety and liveness depend on. A planted bug overrides one of them. */
-@API(status = INTERNAL)
 public class LockRules {
 
     /**

@@ -1,7 +1,5 @@
 package dev.orrery.junit;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -25,12 +23,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
 /** A run that a test drives step by step. Its scenario has only a network, and each run of the scenario calls the test again. */
-@API(status = INTERNAL)
 public final class ScriptedTrial {
     private static final String SYSTEM = "test";
 

@@ -1,7 +1,5 @@
 package dev.orrery.scenarios;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.network.NetworkConfig;
 import java.util.ArrayList;
@@ -9,7 +7,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param names the zones; empty if the clients are not in any zone
  * @param counts the number of clients in each zone, in client order; empty to assign clients round-robin
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ClientZones(List<String> names, List<Integer> counts) {
     /** No zones. Clients have the same latency to all servers, and zone faults do not affect them. */
     public static final ClientZones NONE = new ClientZones(List.of(), List.of());
@@ -52,7 +48,6 @@ public record ClientZones(List<String> names, List<Integer> counts) {
      * Returns each counted client's position in a round of requests, which spreads every zone evenly. In the order of their numbers, a zone's
      * clients would send in a burst, and could miss a whole outage.
      */
-    @API(status = API.Status.INTERNAL)
     public int[] interleaved() {
         record Turn(int client, long phase) {}
         List<Turn> turns = new ArrayList<>();

@@ -1,7 +1,5 @@
 package dev.orrery.scenarios;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.disk.DiskConfig;
@@ -12,7 +10,6 @@ import dev.orrery.sim.schedule.Schedule;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * A description of a run: its system, workload, faults and checks. The scenario, the seed and the Orrery version together determine the
@@ -37,7 +34,6 @@ import org.apiguardian.api.API;
  * @param expectedFailure the check that must fail, for a known bug; empty if all checks must pass
  * @param hunt whether each run uses a random variation of this scenario, derived from its seed
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Scenario(
         String name,
         String description,

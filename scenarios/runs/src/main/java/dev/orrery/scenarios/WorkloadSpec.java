@@ -1,7 +1,5 @@
 package dev.orrery.scenarios;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.random.KeyDistribution;
 import dev.orrery.sim.random.Probability;
@@ -14,7 +12,6 @@ import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A scenario's workload: the operations that clients invoke, and when they invoke them.
@@ -30,7 +27,6 @@ import org.apiguardian.api.API;
  * @param driver the client driver settings: retries, timeouts and load balancing
  * @param planned operations to invoke at fixed times, in addition to the load
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record WorkloadSpec(
         WorkloadProvider provider,
         Load load,
@@ -56,13 +52,11 @@ public record WorkloadSpec(
     }
 
     /** Returns this workload with only its initial clients. */
-    @API(status = API.Status.INTERNAL)
     public WorkloadSpec withFixedClients() {
         return load instanceof Load.Open open ? withLoad(open.withClients(open.clients())) : this;
     }
 
     /** Returns whether its requests and their arrivals allow an elastic load. */
-    @API(status = API.Status.INTERNAL)
     public boolean canBeElastic() {
         return load instanceof Load.Open open
                 && open.arrival() != Load.Arrival.STAGGER
@@ -92,7 +86,6 @@ public record WorkloadSpec(
     }
 
     /** Returns this workload with another timeout, in nanoseconds. */
-    @API(status = API.Status.INTERNAL)
     public WorkloadSpec withTimeout(long other) {
         return new WorkloadSpec(provider, load, only, other, keys, mix, options, zones, driver, planned);
     }
@@ -146,7 +139,6 @@ public record WorkloadSpec(
      * @param names explicit key names, which override {@code kind}; empty if the keys are numbers
      * @param requests the relative number of requests for each name
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Keys(int count, Kind kind, int hot, Probability hotShare, List<String> names, List<Long> requests) {
         /** Copies the lists. */
         public Keys {
@@ -172,7 +164,6 @@ public record WorkloadSpec(
         }
 
         /** The kinds of distributions, named as in YCSB. */
-        @API(status = EXPERIMENTAL, since = "0.3.0")
         public enum Kind {
             /** All keys have the same frequency. */
             UNIFORM,

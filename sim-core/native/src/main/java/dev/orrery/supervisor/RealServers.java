@@ -1,13 +1,9 @@
 package dev.orrery.supervisor;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** The Redis and PostgreSQL that are installed on this machine, as programs that other nodes can connect to without a password. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class RealServers {
     private static final int SIGINT = 2;
     private static final String RESOLVE_NAMES = "sentinel resolve-hostnames yes";

@@ -1,15 +1,11 @@
 package dev.orrery.sim.check;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.history.History;
-import org.apiguardian.api.API;
 
 /**
  * A listener that detects, while a history is being recorded, that a {@link HistoryCheck} will fail. A watch may miss violations, which the
  * check then finds at the end of the run. It never reports a violation in a history that passes the check.
  */
-@API(status = STABLE, since = "0.1.0")
 public interface HistoryWatch extends History.Listener {
 
     /** Called before the first event, with the history to which events will be appended. */

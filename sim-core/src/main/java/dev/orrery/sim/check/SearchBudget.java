@@ -1,9 +1,5 @@
 package dev.orrery.sim.check;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /**
  * The step and memory limits of a search, with advice on how to raise them. A limit below 1 causes an {@link IllegalArgumentException}.
  *
@@ -12,7 +8,6 @@ import org.apiguardian.api.API;
  * @param moreSteps how to raise the step limit, such as {@code --budget}; empty if it cannot be raised
  * @param moreBytes how to raise the memory limit; empty if it cannot be raised
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record SearchBudget(long steps, long bytes, String moreSteps, String moreBytes) {
     /** The default memory limit, in bytes. */
     public static final long DEFAULT_BYTES = 256L << 20;

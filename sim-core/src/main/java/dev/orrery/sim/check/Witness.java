@@ -1,9 +1,5 @@
 package dev.orrery.sim.check;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /**
  * The order in which the system claims that operations took effect, such as their indices in a replicated log.
  *
@@ -11,7 +7,6 @@ import org.apiguardian.api.API;
  * proof regardless of its source, and an order that fails to explain them does not prove a violation.
  */
 @FunctionalInterface
-@API(status = STABLE, since = "0.1.0")
 public interface Witness {
 
     /** The position of an operation that had no effect, or whose position is unknown. */

@@ -1,12 +1,9 @@
 package dev.orrery.sim.cpu;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.random.Distribution;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The CPU model of a server, which limits how fast it handles messages.
@@ -19,7 +16,6 @@ import org.apiguardian.api.API;
  *     {@code AppendEntries}; the operation takes precedence
  * @param queue maximum number of messages that wait for a core, at least 1; further messages are dropped
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record CpuConfig(
         int cores, Distribution serviceTime, long perKilobyteNanos, Map<String, Distribution> kinds, int queue) {
     /** The maximum number of cores. */

@@ -1,9 +1,6 @@
 package dev.orrery.sim.cpu;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.Arrays;
-import org.apiguardian.api.API;
 
 /**
  * A server's CPU usage over virtual time, for reports.
@@ -11,7 +8,6 @@ import org.apiguardian.api.API;
  * <p>It is recorded in at most {@value #MAX_WINDOWS} windows of equal length. When a run outgrows them, adjacent windows are merged in
  * pairs.
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class CpuUsage {
     /** The maximum number of windows. */
     public static final int MAX_WINDOWS = 128;

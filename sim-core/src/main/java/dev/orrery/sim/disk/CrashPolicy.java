@@ -1,11 +1,6 @@
 package dev.orrery.sim.disk;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /** The effect of a crash on a disk. Durable data survives every policy except {@link #WIPE}. */
-@API(status = STABLE, since = "0.1.0")
 public enum CrashPolicy {
     /**
      * The process crashes, but the machine does not: the cache survives, with all unsynced writes. They are still unsynced, so a later

@@ -1,9 +1,6 @@
 package dev.orrery.sim.disk;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.random.Distribution;
-import org.apiguardian.api.API;
 
 /**
  * The speed and capacity of a disk.
@@ -13,7 +10,6 @@ import org.apiguardian.api.API;
  * @param sync latency of a sync in nanoseconds
  * @param capacityBytes maximum size of all files together in bytes, at least 0
  */
-@API(status = STABLE, since = "0.1.0")
 public record DiskConfig(Distribution read, Distribution write, Distribution sync, long capacityBytes) {
     /** A solid-state drive with a cache: reads take 100 µs, writes 20 µs, syncs 1 ms; the capacity is unlimited. */
     public static final DiskConfig DEFAULT = new DiskConfig(

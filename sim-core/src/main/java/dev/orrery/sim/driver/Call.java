@@ -6,10 +6,8 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Response;
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** A request to any of some {@link Endpoints}, which is retried and hedged as their driver says. */
-@API(status = API.Status.INTERNAL)
 public abstract class Call {
     /** The longest delay after an error, unless the driver has a backoff. */
     private static final long MAX_PAUSE_NANOS = 50_000_000;

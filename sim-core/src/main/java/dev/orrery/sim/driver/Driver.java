@@ -1,7 +1,5 @@
 package dev.orrery.sim.driver;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.driver.DriverConfig.CircuitBreaker;
 import dev.orrery.sim.driver.DriverConfig.Hedging;
 import dev.orrery.sim.driver.DriverConfig.LoadBalancing;
@@ -17,7 +15,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * driver what it sends and receives. With {@link DriverConfig#DEFAULT}, the system's own client makes all decisions and the driver consumes
  * no random numbers.
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class Driver {
     /** The cost of a retry; the budget earns a share of it with each operation. */
     private static final long RETRY_COST = 100_000_000;
@@ -51,7 +47,6 @@ public final class Driver {
     private List<Connection> connections = new ArrayList<>();
 
     /** A part of a client that waits for responses. */
-    @API(status = API.Status.INTERNAL)
     public interface Connection {
         /** Returns whether a server has not responded to a request yet. */
         boolean isWaitingFor(NodeId server);
@@ -126,14 +121,12 @@ public final class Driver {
     }
 
     /** Shares the view of the servers and the retry budget with the current driver of another client, as threads of one process do. */
-    @API(status = API.Status.INTERNAL)
     public void join(Supplier<Driver> other) {
         owner = other;
         view = other.get().view;
     }
 
     /** Returns the state that the system's client shares among concurrent requests. Call this for each operation, because a restart clears it. */
-    @API(status = API.Status.INTERNAL)
     public <T> T shared(Class<T> type, Supplier<T> initial) {
         if (view.shared == null) {
             view.shared = initial.get();
@@ -142,19 +135,16 @@ public final class Driver {
     }
 
     /** Returns the modifiable list of the client's connections. */
-    @API(status = API.Status.INTERNAL)
     public List<Connection> connections() {
         return connections;
     }
 
     /** Sets a listener for the receiver of each request. */
-    @API(status = API.Status.INTERNAL)
     public void onSend(Consumer<NodeId> listener) {
         sendListener = listener;
     }
 
     /** Returns whether the scenario sets an attempt timeout, or any limit or delay of retries. */
-    @API(status = API.Status.INTERNAL)
     public boolean hasRetryPolicy() {
         return config.attemptTimeoutNanos() > 0 || !config.retry().equals(Retry.UNLIMITED);
     }

@@ -1,9 +1,6 @@
 package dev.orrery.sim.driver;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.random.Probability;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param cacheNanos time for which a client serves reads from its local cache, in nanoseconds; 0 to disable caching
  * @param keepaliveNanos time for which a client keeps using an unresponsive server, in nanoseconds; 0 for no longer than one request
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record DriverConfig(
         @Nullable LoadBalancing loadBalancing,
         long attemptTimeoutNanos,
@@ -34,7 +30,6 @@ public record DriverConfig(
     public static final DriverConfig DEFAULT = new DriverConfig(null, 0, 0, Retry.UNLIMITED, null, null, 0, 0);
 
     /** A policy for selecting the server that receives an operation's first attempt. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum LoadBalancing {
         /** The server that responded last, which the client believes to be the leader. */
         LEADER,
@@ -58,7 +53,6 @@ public record DriverConfig(
      * @param jitter random part of each delay
      * @param budget maximum ratio of retries to operations; null for no limit
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Retry(
             int maxAttempts,
             long initialBackoffNanos,
@@ -72,7 +66,6 @@ public record DriverConfig(
     }
 
     /** The random part of a delay. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Jitter {
         /** No jitter, so clients that failed together retry together. */
         NONE,
@@ -89,7 +82,6 @@ public record DriverConfig(
      * @param delayNanos time without a response after which another server gets the request too, in nanoseconds
      * @param maxAttempts maximum number of servers that get the request, at least 2
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Hedging(long delayNanos, int maxAttempts) {}
 
     /**
@@ -99,6 +91,5 @@ public record DriverConfig(
      * @param consecutiveFailures number of consecutive timeouts that opens the breaker of a server
      * @param openNanos time for which it stays open, in nanoseconds
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record CircuitBreaker(int consecutiveFailures, long openNanos) {}
 }

@@ -8,11 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A client's connections to interchangeable servers. After a failure, all its requests prefer other servers for a while. */
-@API(status = API.Status.INTERNAL)
 public final class Endpoints implements Driver.Connection {
     final Host host;
     final Driver driver;

@@ -2,7 +2,6 @@ package dev.orrery.sim.exhibit;
 
 import java.util.List;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param misses the number of responses whose key was not in the cache; 0 without a cache
  * @param atLeastFrom the shortest unusually long wait without a response, in nanoseconds; null if there is none
  */
-@API(status = API.Status.INTERNAL)
 public record BackendLoad(
         String name,
         long requests,

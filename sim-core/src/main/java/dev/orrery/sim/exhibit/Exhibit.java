@@ -1,14 +1,9 @@
 package dev.orrery.sim.exhibit;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A chart or table that a system contributes to a run's report. Its values are for display only and do not affect any verdict. */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface Exhibit {
 
     /** Returns the name used for this exhibit's files. It is in lower case with hyphens, and is unique within a run. */
@@ -25,7 +20,6 @@ public sealed interface Exhibit {
      * @param groups the series of bars, each with one value per item
      * @param expected the theoretical value for the first group, or null if there is none
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Bars(
             String name,
             String title,
@@ -51,7 +45,6 @@ public sealed interface Exhibit {
     }
 
     /** A series of bars. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Group(String name, List<Double> values) {
         /** Copies the list. */
         public Group {
@@ -67,7 +60,6 @@ public sealed interface Exhibit {
      * @param low the lower end of the likely range
      * @param high the upper end of the likely range
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Expected(String why, double value, double low, double high) {}
 
     /**
@@ -75,7 +67,6 @@ public sealed interface Exhibit {
      *
      * @param unit the unit of the values
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Curves(String name, String title, String unit, List<Curve> curves) implements Exhibit {
         /** Copies the list. */
         public Curves {
@@ -88,7 +79,6 @@ public sealed interface Exhibit {
      *
      * @param points the changes of the value, in chronological order
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Curve(String name, List<Point> points) {
         /** Copies the list. */
         public Curve {
@@ -97,7 +87,6 @@ public sealed interface Exhibit {
     }
 
     /** A value that applies from time {@code at} onwards, in virtual nanoseconds. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Point(long at, long value) {}
 
     /**
@@ -106,7 +95,6 @@ public sealed interface Exhibit {
      * @param unit the unit of the values
      * @param times the start times of the intervals in nanoseconds, in order; the last interval ends with the run
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record HeatMap(String name, String title, String unit, List<Long> times, List<Row> rows) implements Exhibit {
         /** The value for an interval without data, for example because a node was down. */
         public static final long NOTHING = -1;
@@ -129,7 +117,6 @@ public sealed interface Exhibit {
     }
 
     /** The values for one item, one per interval. {@link HeatMap#NOTHING} marks an interval without data. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Row(String name, List<Long> values) {
         /** Copies the list. */
         public Row {
@@ -142,7 +129,6 @@ public sealed interface Exhibit {
      *
      * @param columns the column headings; a heading that ends with {@code #} marks a numeric column
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Table(String name, String title, List<String> columns, List<List<String>> rows) implements Exhibit {
         /**
          * Copies the lists.
@@ -161,7 +147,6 @@ public sealed interface Exhibit {
     }
 
     /** A row of circles, each divided among owners, such as a hash ring at different times. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Circles(String name, String title, List<Circle> circles) implements Exhibit {
         /** Copies the list. */
         public Circles {
@@ -170,7 +155,6 @@ public sealed interface Exhibit {
     }
 
     /** A circle whose arcs are adjacent, in order, and cover it completely. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Circle(String title, List<Arc> arcs) {
         /** Copies the list. */
         public Circle {
@@ -184,6 +168,5 @@ public sealed interface Exhibit {
      * @param to the end of the arc, as a fraction of the circle from 0 to 1; the arc starts where the previous arc ends
      * @param changed whether its owner differs between this circle and the next
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Arc(double to, String owner, boolean changed) {}
 }

@@ -1,7 +1,5 @@
 package dev.orrery.sim.exhibit;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -11,7 +9,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import org.apiguardian.api.API;
 
 /**
  * The distribution of hash space, keys and requests over the servers in a run. A server's fair share is proportional to its weight.
@@ -20,7 +17,6 @@ import org.apiguardian.api.API;
  * @param servers the members of the ring at the end of the run, and servers that have left it
  * @param changes the membership changes, in order
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record LoadBalance(String item, List<Server> servers, List<Change> changes) {
     /** The ownership value of a server that holds every replica of the whole ring. */
     public static final long WHOLE_RING = 1_000_000_000;
@@ -31,7 +27,6 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     private static final int MIN_PRESENCE = 10;
 
     /** The suffix of the last change's name if its new owners have not received all data. */
-    @API(status = API.Status.INTERNAL)
     public static final String INCOMPLETE = " (incomplete)";
 
     /** The stored replicas per server below which chance alone makes them differ by more than 10%. */
@@ -44,7 +39,6 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     }
 
     /** A kind of load that is distributed over the servers. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Load {
         /** The hash space owned at the end of the run, counting all replicas. */
         OWNERSHIP,
@@ -64,7 +58,6 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      * @param requests the number of requests that it received
      * @param fairRequests its weighted share of the requests that all servers received while it was running
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Server(
             String name, int weight, boolean member, long ownership, long keys, long requests, long fairRequests) {}
 
@@ -76,11 +69,9 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      * @param moved the number of those replicas that moved to a new owner
      * @param minimum the number of replicas that a perfectly balanced placement would move
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Change(String name, long replicas, long moved, long minimum) {}
 
     /** The most loaded server, and its load divided by its fair share. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Peak(String server, BigDecimal ratio) {}
 
     /** Returns the label for a kind of load in summaries and reports. */
@@ -142,7 +133,6 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     }
 
     /** Returns the name of a change, marked for {@link #caveat} if it is incomplete. */
-    @API(status = API.Status.INTERNAL)
     public static String changeName(String name, boolean isIncomplete) {
         return isIncomplete ? name + INCOMPLETE : name;
     }

@@ -1,9 +1,5 @@
 package dev.orrery.sim.exhibit;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /**
  * The period in which one client held a lock. Times are in virtual nanoseconds.
  *
@@ -14,11 +10,9 @@ import org.apiguardian.api.API;
  * @param end the reason why the term ended
  * @param claimedUntil the time until which the client considered itself the holder, or {@link Long#MAX_VALUE} if it still does
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record LockTerm(String client, long from, long until, End end, long claimedUntil) {
 
     /** The ways in which a term ends. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum End {
         /** The holder is still working. */
         NONE("still holds the lock"),

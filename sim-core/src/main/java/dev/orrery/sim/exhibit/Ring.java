@@ -1,12 +1,9 @@
 package dev.orrery.sim.exhibit;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * A hash ring and its versions during a run. Each server reports the version number that it uses, so the report can show which servers are
@@ -17,7 +14,6 @@ import org.apiguardian.api.API;
  * @param versions the versions, sorted by number; at least one
  * @param keys the positions of the keys
  */
-@API(status = STABLE, since = "0.1.0")
 public record Ring(String state, long size, List<Version> versions, SortedMap<String, Long> keys) {
     /** Copies the collections. */
     public Ring {
@@ -30,7 +26,6 @@ public record Ring(String state, long size, List<Version> versions, SortedMap<St
      *
      * @param parts the ranges of the ring, which are adjacent, in order, and cover it completely
      */
-    @API(status = STABLE, since = "0.1.0")
     public record Version(long number, List<Part> parts) {
         /** Copies the list. */
         public Version {
@@ -44,7 +39,6 @@ public record Ring(String state, long size, List<Version> versions, SortedMap<St
      * @param end the end of the range, exclusive; the range starts where the previous range ends
      * @param owners the servers that hold the range, in the order in which they receive requests
      */
-    @API(status = STABLE, since = "0.1.0")
     public record Part(long end, List<String> owners) {
         /** Copies the list. */
         public Part {

@@ -1,26 +1,17 @@
 package dev.orrery.sim.explore;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /**
  * A step on a path, which is meaningful independently of the search that found it. Messages are numbered from 1 in the order in which they
  * are sent, including messages sent during boot.
  */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface Step {
     /** The delivery of a message. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Deliver(int message) implements Step {}
 
     /** The delivery of a message that also remains in flight. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Duplicate(int message) implements Step {}
 
     /** The loss of a message. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Drop(int message) implements Step {}
 
     /**
@@ -30,11 +21,9 @@ public sealed interface Step {
      * @param timer the name of the timer
      * @param ordinal its zero-based index among the pending timers with that name
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Fire(int node, String timer, int ordinal) implements Step {}
 
     /** The crash and restart of a node. The node loses its unsynced data and the messages in flight to it. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Crash(int node) implements Step {}
 
     /** Formats the step for {@link #parse}, such as {@code deliver 3} or {@code fire 0 0 election}. */

@@ -1,14 +1,11 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.fault.PermanentDamage.Degree;
 import dev.orrery.sim.fault.Resolution.Resolved;
 import dev.orrery.sim.node.NodeId;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * The behaviour of a fault.
@@ -19,7 +16,6 @@ import org.apiguardian.api.API;
  * @param effect begins the fault, and returns what of its effect lasts
  * @param damage permanent damage of its nodes
  */
-@API(status = INTERNAL)
 record Behaviour(
         String kind,
         boolean lasts,

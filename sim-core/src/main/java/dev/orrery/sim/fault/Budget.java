@@ -1,9 +1,6 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
 
 /**
  * A limit on the permanent harm that a nemesis may cause, which the system is expected to survive. A fault that would exceed the budget is
@@ -15,7 +12,6 @@ import org.apiguardian.api.API;
  *     servers; -1, the default, for a minority
  * @param lost maximum number of servers that are permanently down, including corrupted servers; -1, the default, for a minority
  */
-@API(status = STABLE, since = "0.1.0")
 public record Budget(int wiped, int damaged, int lost) {
     /** A budget that allows no wipes, and allows a minority of the servers to be corrupted or lost. */
     public static final Budget MINORITY = new Budget(0, -1, -1);

@@ -1,16 +1,12 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Links.Direction;
 import dev.orrery.sim.fault.Links.Peers;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** A reset of the open TCP connections between the targets and other nodes, as by a load balancer or a NAT gateway. */
-@API(status = INTERNAL)
 public record ConnectionReset() implements FaultAction {
     /** The name of the fault, and of the operator command that makes a process reset its connections to a node. */
     public static final String KIND = "reset";

@@ -1,10 +1,7 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A fault that happened in a run.
@@ -18,7 +15,6 @@ import org.apiguardian.api.API;
  * @param nodes the affected nodes
  * @param what a human-readable description, such as {@code n1 is cut off from n2 and n3}
  */
-@API(status = STABLE, since = "0.1.0")
 public record ExecutedFault(String id, PlannedFault planned, long at, long until, List<NodeId> nodes, String what) {
     /** The end time of a fault that did not end. */
     public static final long NEVER = -1;
@@ -29,13 +25,11 @@ public record ExecutedFault(String id, PlannedFault planned, long at, long until
     }
 
     /** Returns whether the fault may have corrupted or wiped durable data, which can show at any later time. */
-    @API(status = API.Status.INTERNAL)
     public boolean corrupts() {
         return planned.fault().action().behaviour().damage().compareTo(PermanentDamage.Degree.DAMAGED) >= 0;
     }
 
     /** Returns the end time in virtual nanoseconds, or {@code Long.MAX_VALUE} if the fault did not end. */
-    @API(status = API.Status.INTERNAL)
     public long activeUntil() {
         return until == NEVER ? Long.MAX_VALUE : until;
     }

@@ -1,15 +1,11 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.fault.PermanentDamage.Degree;
-import org.apiguardian.api.API;
 
 /**
  * A fault to inject, described by its kind, its parameters and its target. The enclosing {@link PlannedFault} specifies its timing and
  * duration.
  */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface Fault permits AimedFault, NetworkFault {
 
     /** Returns the name of the fault in the scenario language, in lower case with hyphens, such as {@code clock-skew}. */

@@ -1,13 +1,9 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.fault.Resolution.Resolved;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The action of a fault: its kind and parameters, without the target. A kind of fault is one record that implements this interface. */
-@API(status = INTERNAL)
 public interface FaultAction {
 
     /** Returns the name, the description and the effect, which only this package uses. */

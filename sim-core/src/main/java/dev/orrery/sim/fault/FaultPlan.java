@@ -1,10 +1,8 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  * @param nemesis generator of additional random faults, or null
  * @param heal end of the faults, or null if they continue to the end of the run
  */
-@API(status = STABLE, since = "0.1.0")
 public record FaultPlan(
         List<PlannedFault> faults,
         @Nullable Nemesis nemesis,
@@ -33,7 +30,6 @@ public record FaultPlan(
     }
 
     /** Returns whether the plan has any planned or random faults. */
-    @API(status = API.Status.INTERNAL)
     public boolean hasFaults() {
         return !faults.isEmpty() || nemesis != null;
     }

@@ -2,10 +2,8 @@ package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.notNegative;
 import static dev.orrery.sim.fault.Parameters.someTime;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The end of fault injection, when a core set of servers is healed and must make progress. Faults outside the core continue until the end
@@ -16,7 +14,6 @@ import org.apiguardian.api.API;
  *     {@link #ALL} for all servers present at that time
  * @param convergeWithin time in which the core must respond, in nanoseconds, greater than 0
  */
-@API(status = STABLE, since = "0.1.0")
 public record Heal(long at, List<String> core, long convergeWithin) {
     /** A value that selects all servers that are not removed, including those that joined during the run. No server has this name. */
     public static final List<String> ALL = List.of("*");

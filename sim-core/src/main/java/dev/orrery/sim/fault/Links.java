@@ -1,15 +1,11 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.network.LinkCondition;
 import dev.orrery.sim.network.PartitionGroups;
 import dev.orrery.sim.node.NodeId;
 import java.util.BitSet;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
-import org.apiguardian.api.API;
 
 /**
  * The links that a fault affects, which connect its targets to their peers.
@@ -17,14 +13,12 @@ import org.apiguardian.api.API;
  * @param direction direction of the messages, seen from the target
  * @param peers nodes at the other end of the links
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Links(Direction direction, Peers peers) {
 
     /** The links to and from other servers. The default. */
     public static final Links ALL = new Links(Direction.BOTH, Peers.SERVERS);
 
     /** The direction of messages, seen from a fault's target. */
-    @API(status = STABLE, since = "0.1.0")
     public enum Direction {
         /** Only messages to the target. */
         TO,
@@ -35,7 +29,6 @@ public record Links(Direction direction, Peers peers) {
     }
 
     /** The nodes at the other end of the links. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public enum Peers {
         /** Servers. This is the default, so client links are unaffected unless the target is a client. */
         SERVERS,

@@ -1,7 +1,6 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Draws.Choice;
@@ -18,11 +17,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A fault that partitions the network. To degrade links that still deliver messages, use a {@link LinkFault}. */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface NetworkFault extends Fault {
 
     /**
@@ -40,12 +37,10 @@ public sealed interface NetworkFault extends Fault {
      * @param groups for the shape {@code groups} only: nodes that stay connected. A node may be in several groups. Servers that are not in
      *     any group form an additional group, and clients that are not in any group keep all their links
      */
-    @API(status = STABLE, since = "0.1.0")
     record Partition(Shape shape, Target target, Direction direction, Block block, List<List<String>> groups)
             implements NetworkFault, FaultAction {
 
         /** The topology of a partition. */
-        @API(status = STABLE, since = "0.1.0")
         public enum Shape {
             /** Each target is isolated from all other nodes; by default one server. */
             ISOLATE,

@@ -1,14 +1,10 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.node.NodeId;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A factory that adds servers to a running simulation, for membership faults. */
 @FunctionalInterface
-@API(status = STABLE, since = "0.1.0")
 public interface Newcomers {
     /**
      * Adds a server to the simulation and boots it.

@@ -1,17 +1,13 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 
 /** The two sides of a partition that leaves all other links intact. They form two groups, and both groups contain all other servers. */
-@API(status = INTERNAL)
 public final class PartitionSides {
     /** The word for all servers that are not on the other side, except a lock's resource. */
     public static final String SERVERS = "servers";

@@ -1,10 +1,8 @@
 package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.require;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.time.DurationRange;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param length the duration ({@code for} in a scenario), sampled for each occurrence; null to last until the heal or the end of the run.
  *     Only a fault that {@link Fault#lasts} can have a duration
  */
-@API(status = STABLE, since = "0.1.0")
 public record PlannedFault(
         Fault fault, Timing timing, @Nullable DurationRange length) {
     /** Creates a planned fault after checking that its parts are consistent. */

@@ -1,18 +1,14 @@
 package dev.orrery.sim.fault;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The resolution of a planned fault that begins into one without open choices: its nodes, names and durations. */
-@API(status = INTERNAL)
 final class Resolution {
     final FaultContext context;
     private final Fault fault;
@@ -40,7 +36,6 @@ final class Resolution {
      * @param groups groups of a partition; else empty
      * @param sides the same groups and, as the last one, the servers in none of them
      */
-    @API(status = INTERNAL)
     record Resolved(Fault fault, List<NodeId> nodes, List<List<NodeId>> groups, List<List<NodeId>> sides) {
         Resolved(Fault fault, List<NodeId> nodes) {
             this(fault, nodes, List.of(), List.of());

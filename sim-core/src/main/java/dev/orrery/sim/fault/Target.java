@@ -2,11 +2,9 @@ package dev.orrery.sim.fault;
 
 import static dev.orrery.sim.fault.Parameters.between;
 import static dev.orrery.sim.fault.Parameters.require;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param mode number of selected nodes to affect
  * @param value number of nodes for {@code fixed}, or percentage for {@code fixed-percent}; 0 for other modes
  */
-@API(status = STABLE, since = "0.1.0")
 public record Target(
         List<String> nodes, @Nullable String zone, @Nullable String role, boolean reporter, Mode mode, int value) {
 
     /** The number of selected nodes that a fault affects. */
-    @API(status = STABLE, since = "0.1.0")
     public enum Mode {
         /** One node, chosen at random. The default for a role, or without a selection. */
         ONE,

@@ -4,14 +4,10 @@ import static dev.orrery.sim.fault.Parameters.between;
 import static dev.orrery.sim.fault.Parameters.notNegative;
 import static dev.orrery.sim.fault.Parameters.require;
 import static dev.orrery.sim.fault.Parameters.someTime;
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.time.DurationRange;
-import org.apiguardian.api.API;
 
 /** The time at which a fault starts. */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface Timing {
 
     /**
@@ -19,7 +15,6 @@ public sealed interface Timing {
      *
      * @param time virtual time in nanoseconds, at least 0
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record At(long time) implements Timing {
         /** Creates a timing after checking the time. */
         public At {
@@ -34,7 +29,6 @@ public sealed interface Timing {
      * @param first virtual time of the first occurrence, in nanoseconds, at least 0; by default after one period
      * @param times maximum number of occurrences, at least 1; by default unlimited
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Every(DurationRange period, long first, long times) implements Timing {
         /** An unlimited number of occurrences. */
         public static final long WITHOUT_END = Long.MAX_VALUE;
@@ -57,7 +51,6 @@ public sealed interface Timing {
      *
      * @param trigger report that starts the fault
      */
-    @API(status = STABLE, since = "0.1.0")
     record When(Trigger trigger) implements Timing {
         /** Creates a timing after checking that there is a trigger. */
         public When {

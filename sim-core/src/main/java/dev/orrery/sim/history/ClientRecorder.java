@@ -1,9 +1,6 @@
 package dev.orrery.sim.history;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.function.IntUnaryOperator;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,7 +9,6 @@ import org.jspecify.annotations.Nullable;
  * <p>As in Jepsen, the client's first process has the client's own number, and each later one the previous number plus the number of
  * clients: of 8 clients, client 3 is process 3, then 11, then 19. So no two clients ever share a process number.
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class ClientRecorder {
     private static final int NONE = -1;
 
@@ -37,7 +33,6 @@ public final class ClientRecorder {
     }
 
     /** Creates a recorder whose process numbers come from a function of the previous number, for a run that adds clients. */
-    @API(status = API.Status.INTERNAL)
     public ClientRecorder(History history, String client, int process, IntUnaryOperator nextProcess) {
         this.history = history;
         this.client = client;

@@ -1,11 +1,8 @@
 package dev.orrery.sim.history;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * An operation, together with the real-time interval in which it may have taken effect.
@@ -18,7 +15,6 @@ import org.apiguardian.api.API;
  * @param returned the position of its completion, greater than {@code invoked}; {@link #NEVER} if the outcome is unknown, because the
  *     operation may then take effect at any later time, or never
  */
-@API(status = STABLE, since = "0.1.0")
 public record Interval(Operation operation, int invoked, int returned) {
 
     /** A position after all events. */

@@ -1,12 +1,9 @@
 package dev.orrery.sim.history;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The origin of a history that a simulation recorded, with everything needed to rerun its checks.
@@ -15,7 +12,6 @@ import org.apiguardian.api.API;
  * @param options the workload's options that differ from their defaults, as they are written in a scenario
  * @param checks the names of the checks that the run applied to the history
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Provenance(String workload, Map<String, String> options, List<String> checks) {
 
     /** Copies the collections. */

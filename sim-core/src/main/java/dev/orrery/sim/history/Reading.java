@@ -1,11 +1,8 @@
 package dev.orrery.sim.history;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * A summary of the fields that were read from a recorded history, so that you can spot a misinterpreted field. A string is empty if no
@@ -20,7 +17,6 @@ import org.apiguardian.api.API;
  * @param answer the field that contains the response
  * @param ignored all fields that were not used
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Reading(
         String order, String time, String unit, String process, String operation, String answer, List<String> ignored) {
     /** The maximum number of ignored fields in the text. */

@@ -1,11 +1,6 @@
 package dev.orrery.sim.latency;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /** A cause of latency. Each nanosecond of an operation is attributed to exactly one part. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public enum LatencyPart {
     CLIENT_QUEUE("client queue", "The request was due, but its client was busy or had no connection."),
     NETWORK("network", "Messages were in transit, or held back by a link."),

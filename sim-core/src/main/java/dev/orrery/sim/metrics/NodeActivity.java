@@ -1,9 +1,5 @@
 package dev.orrery.sim.metrics;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /**
  * Counts of a node's activity since it was added, across restarts. They show whether a fault affected the node.
  *
@@ -12,5 +8,4 @@ import org.apiguardian.api.API;
  * @param clockUses reads of any clock, and timers that were set or adjusted
  * @param wallClockReads reads of the wall clock
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record NodeActivity(long delayedEvents, long delayedDiskOperations, long clockUses, long wallClockReads) {}

@@ -1,11 +1,6 @@
 package dev.orrery.sim.network;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /** The way in which a partitioned link treats messages. */
-@API(status = STABLE, since = "0.1.0")
 public enum Block {
     /** Messages are dropped, and the sender is not notified. */
     DROP,

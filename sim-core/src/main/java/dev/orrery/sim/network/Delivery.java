@@ -1,9 +1,6 @@
 package dev.orrery.sim.network;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.time.Durations;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * @param after nanoseconds after which it arrives; null if it is lost
  * @param again nanoseconds after which a duplicate arrives; null if there is no duplicate
  */
-@API(status = STABLE, since = "0.1.0")
 public record Delivery(
         String from,
         String to,
@@ -43,13 +39,11 @@ public record Delivery(
     }
 
     /** Returns the same outcome for another message of this type on this link. */
-    @API(status = API.Status.INTERNAL)
     public Delivery withNumber(int other) {
         return new Delivery(from, to, kind, other, after, again);
     }
 
     /** Returns this delivery with other latencies in nanoseconds. */
-    @API(status = API.Status.INTERNAL)
     public Delivery taking(@Nullable Long first, @Nullable Long duplicate) {
         return new Delivery(from, to, kind, number, first, duplicate);
     }

@@ -1,11 +1,6 @@
 package dev.orrery.sim.network;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /** A handle for an active link condition, which applies to a set of links until it is lifted. */
-@API(status = STABLE, since = "0.1.0")
 public final class Imposed {
     final LinkCondition condition;
     final LinkSet links;

@@ -1,16 +1,11 @@
 package dev.orrery.sim.network;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
-import org.apiguardian.api.API;
 
 /** A temporary fault of a link. Conditions on the same link combine, and each ends independently of the others. */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface LinkCondition {
 
     /**
@@ -18,11 +13,9 @@ public sealed interface LinkCondition {
      *
      * @param block treatment of the messages
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Cut(Block block) implements LinkCondition {}
 
     /** A condition of a link that still delivers messages. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     sealed interface Impairment extends LinkCondition {
         /** Returns the name of the fault in the scenario language, such as {@code loss}. */
         String kind();
@@ -42,7 +35,6 @@ public sealed interface LinkCondition {
      * @param correlation probability that a message has the same outcome as the previous message of its type on its link, at most 99%; this
      *     causes bursts of loss
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Lossy(Probability chance, Probability correlation) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Lossy {
@@ -66,7 +58,6 @@ public sealed interface LinkCondition {
      * @param chance probability that a message is duplicated
      * @param correlation as for {@link Lossy}
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Doubling(Probability chance, Probability correlation) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Doubling {
@@ -91,7 +82,6 @@ public sealed interface LinkCondition {
      * @param correlation as for {@link Lossy}
      * @param by delay, uniformly distributed
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Reordering(Probability chance, Probability correlation, DurationRange by) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Reordering {
@@ -121,7 +111,6 @@ public sealed interface LinkCondition {
      * @param detected whether the receiver detects the corruption and discards the message; otherwise it receives the message with a bit
      *     flipped
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Corrupting(Probability chance, Probability correlation, boolean detected) implements Impairment, Chancy {
         /** Creates a condition after checking the correlation. */
         public Corrupting {
@@ -146,7 +135,6 @@ public sealed interface LinkCondition {
      * @param jitter upper bound of an additional, uniformly distributed delay, in nanoseconds, by which messages overtake each other; at
      *     least 0
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Late(Distribution by, long jitter) implements Impairment {
         /** Creates a condition after checking the jitter. */
         public Late {
@@ -174,7 +162,6 @@ public sealed interface LinkCondition {
      * @param queue capacity of the queue in bytes, at least 0; the message being sent does not count
      * @param overflow choice of the message to drop when the queue is full
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Narrow(long rate, long queue, Overflow overflow) implements Impairment {
         private static final long SECOND = 1_000_000_000;
 
@@ -200,7 +187,6 @@ public sealed interface LinkCondition {
     }
 
     /** A condition that affects only some messages, at random. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     sealed interface Chancy permits Lossy, Doubling, Reordering, Corrupting {
         /** Returns the probability that a message is affected. */
         Probability chance();

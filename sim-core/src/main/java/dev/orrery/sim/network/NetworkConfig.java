@@ -1,11 +1,8 @@
 package dev.orrery.sim.network;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.Probability;
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param deliveries explicit outcomes for individual messages, instead of random outcomes; if two apply to the same message, the later
  *     entry wins
  */
-@API(status = STABLE, since = "0.1.0")
 public record NetworkConfig(
         Distribution latency,
         Probability loss,
@@ -36,7 +32,6 @@ public record NetworkConfig(
      * @param other the second zone, or the same zone for links within a zone
      * @param latency latency of one message, in nanoseconds
      */
-    @API(status = STABLE, since = "0.1.0")
     public record Distance(String zone, String other, Distribution latency) {
         boolean joins(@Nullable String from, @Nullable String to) {
             return (zone.equals(from) && other.equals(to)) || (zone.equals(to) && other.equals(from));
@@ -70,7 +65,6 @@ public record NetworkConfig(
     }
 
     /** Returns this network with other explicit deliveries. */
-    @API(status = API.Status.INTERNAL)
     public NetworkConfig withDeliveries(List<Delivery> other) {
         return new NetworkConfig(latency, loss, duplicate, distances, other);
     }

@@ -1,10 +1,7 @@
 package dev.orrery.sim.node;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * A record of a process that exited voluntarily.
@@ -12,7 +9,6 @@ import org.apiguardian.api.API;
  * @param at virtual time in nanoseconds
  * @param reason the reason that it gave, as a clause such as {@code with status 1}
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ProcessExit(NodeId node, long at, String reason) {
     private static final String STATUS = "with status ";
     private static final String BY_DESIGN = ", by design";
@@ -23,33 +19,28 @@ public record ProcessExit(NodeId node, long at, String reason) {
      *
      * @param lastLines the end of the reason
      */
-    @API(status = API.Status.INTERNAL)
     public static String reason(int status, boolean isByDesign, String lastLines) {
         return STATUS + status + (isByDesign ? BY_DESIGN : "") + lastLines;
     }
 
     /** Returns a hosted program's exit status, which is 128 plus the signal if a signal ended it; 0 for other processes. */
-    @API(status = API.Status.INTERNAL)
     public int status() {
         return statusIn(reason);
     }
 
     /** Returns the {@link #status} in a reason. */
-    @API(status = API.Status.INTERNAL)
     public static int statusIn(String reason) {
         Matcher program = OF_A_PROGRAM.matcher(reason);
         return program.lookingAt() ? (int) Long.parseLong(program.group(1)) : 0;
     }
 
     /** Returns whether the program has declared that it exits and restarts. */
-    @API(status = API.Status.INTERNAL)
     public boolean isByDesign() {
         Matcher program = OF_A_PROGRAM.matcher(reason);
         return program.lookingAt() && program.group(2) != null;
     }
 
     /** Returns the rest of the reason after the status. */
-    @API(status = API.Status.INTERNAL)
     public String lastLines() {
         return OF_A_PROGRAM.matcher(reason).replaceFirst("");
     }

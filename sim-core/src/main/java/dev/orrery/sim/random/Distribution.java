@@ -1,9 +1,5 @@
 package dev.orrery.sim.random;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /**
  * A probability distribution of durations, implemented as a quantile function of one random 64-bit input, called the draw.
  *
@@ -14,7 +10,6 @@ import org.apiguardian.api.API;
  * <p>Values range from 0 to 2<sup>63</sup> - 1. Distributions are immutable, and are equal if they have the same parameters. The caller
  * chooses the unit, but {@code toString} assumes nanoseconds.
  */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface Distribution
         permits Distributions.Constant,
                 Distributions.Uniform,

@@ -6,10 +6,8 @@ import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /** A set of latencies in nanoseconds, with exact percentiles. The statistics require at least one latency. */
-@API(status = API.Status.INTERNAL)
 public final class LatencyDistribution {
 
     private final long[] sorted;

@@ -1,10 +1,7 @@
 package dev.orrery.sim.request;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.LinkedHashMap;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The number of requests that were due, by outcome. A request's deadline is its timeout after the time at which it was due.
@@ -17,7 +14,6 @@ import org.apiguardian.api.API;
  * @param inProgress requests that could still have succeeded in time when the run ended
  * @param cancelled requests whose client was killed, or whose load ended, before their deadline
  */
-@API(status = EXPERIMENTAL, since = "0.4.0")
 public record RequestCounts(
         long ok, long late, long failed, long unknown, long neverSent, long inProgress, long cancelled) {
 
@@ -35,7 +31,6 @@ public record RequestCounts(
     }
 
     /** Returns the number of decided requests that did not succeed in time. */
-    @API(status = API.Status.INTERNAL)
     public long missed() {
         return decided() - ok;
     }

@@ -11,10 +11,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import org.apiguardian.api.API;
 
 /** Every request that was due, and the period in which they are measured. All times are in nanoseconds. */
-@API(status = API.Status.INTERNAL)
 public final class RequestLedger {
 
     private final List<Request> all;

@@ -3,10 +3,8 @@ package dev.orrery.sim.runtime;
 import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.time.Durations;
 import java.util.function.LongSupplier;
-import org.apiguardian.api.API;
 
 /** The clocks of a node: both drift, at a rate that may change, and the wall clock has an offset that may jump. */
-@API(status = API.Status.INTERNAL)
 public final class DriftingClock implements Clock {
     private static final long MILLION = 1_000_000;
     /** The drift of a clock at half the true rate. */

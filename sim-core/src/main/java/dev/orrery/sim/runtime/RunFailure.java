@@ -1,13 +1,9 @@
 package dev.orrery.sim.runtime;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.node.NodeId;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The end of a run that cannot continue. The exception that users see extends it. */
-@API(status = INTERNAL)
 public abstract class RunFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 

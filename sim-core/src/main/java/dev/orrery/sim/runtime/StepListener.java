@@ -1,11 +1,9 @@
 package dev.orrery.sim.runtime;
 
 import dev.orrery.sim.node.NodeId;
-import org.apiguardian.api.API;
 
 /** A listener for the calls of handlers. It must not affect the run. */
 @FunctionalInterface
-@API(status = API.Status.INTERNAL)
 public interface StepListener {
     /**
      * Called just before a node's handler.

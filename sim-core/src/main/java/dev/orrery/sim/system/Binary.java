@@ -1,16 +1,11 @@
 package dev.orrery.sim.system;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /**
  * An installed program that a run executes. A seed reproduces a run only with the same binaries.
  *
  * @param version the first line that it prints for {@code --version}; empty if it is a script or has no such option
  * @param sha256 the hash of the file, in hexadecimal
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Binary(String path, String version, String sha256) {
     /** Returns the version and the hash. */
     public String describe() {

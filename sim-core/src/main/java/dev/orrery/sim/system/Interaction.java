@@ -1,9 +1,6 @@
 package dev.orrery.sim.system;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The timing of an interactive transaction, in which the client sends one step at a time and then commits or aborts. All times are in
@@ -13,7 +10,6 @@ import org.apiguardian.api.API;
  * @param end the time at which the client ends the transaction; {@link #NEVER} if it does not
  * @param commits whether the client commits; otherwise it aborts
  */
-@API(status = STABLE, since = "0.2.0")
 public record Interaction(List<Long> steps, long end, boolean commits) {
     /** The end time of a transaction that its client abandons. */
     public static final long NEVER = Long.MAX_VALUE;

@@ -1,9 +1,6 @@
 package dev.orrery.sim.system;
 
-import org.apiguardian.api.API;
-
 /** The effect of an operation on a lock, which decides whether its response shows that the lock is available. */
-@API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
 public enum LockStep {
     /** Waits for the lock. */
     ACQUIRE,

@@ -1,14 +1,10 @@
 package dev.orrery.sim.system;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** A system whose servers are installed programs. A scenario can give each of its nodes another command. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public interface NativeSystem extends SystemProvider {
     /**
      * The settings of a node in a scenario.
@@ -16,14 +12,12 @@ public interface NativeSystem extends SystemProvider {
      * @param command a shell command; null for the system's own server
      * @param files the content of initial files, by their paths in the working directory
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Node(String name, @Nullable String command, Map<String, String> files) {}
 
     /** Returns this system for the nodes of a scenario, in order. Use the result to validate options and to create clusters. */
     SystemProvider on(List<Node> nodes);
 
     /** Returns what is wrong with the path of an initial file, or null. */
-    @API(status = API.Status.INTERNAL)
     static @Nullable String problemWithFile(String path) {
         return path.matches("[^/\\x00]{1,255}(/[^/\\x00]{1,255}){0,20}") && !("/" + path + "/").matches(".*/\\.\\.?/.*")
                 ? null

@@ -1,11 +1,6 @@
 package dev.orrery.sim.system;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /** The failure to set up a native program on this machine. The message gives the fix. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class SetupException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,12 +1,7 @@
 package dev.orrery.sim.trace;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
-import org.apiguardian.api.API;
-
 /** Runs the writing of a trace in parts: between the events of the run, or beside it. */
 @FunctionalInterface
-@API(status = INTERNAL)
 public interface TraceExecutor {
     /**
      * Runs the steps of a part, now or later. May wait while many parts are pending.

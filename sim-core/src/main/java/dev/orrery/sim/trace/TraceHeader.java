@@ -1,12 +1,9 @@
 package dev.orrery.sim.trace;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.random.Seed;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The first line of a trace, which contains everything needed to reproduce the run.
@@ -19,7 +16,6 @@ import org.apiguardian.api.API;
  * @param settings additional settings by name: strings, integers, booleans, and lists of these
  * @param source the complete text of the scenario
  */
-@API(status = STABLE, since = "0.1.0")
 public record TraceHeader(
         String orrery,
         String scenario,

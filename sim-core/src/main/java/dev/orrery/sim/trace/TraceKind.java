@@ -1,11 +1,6 @@
 package dev.orrery.sim.trace;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /** The kinds of events in a trace. Each kind has a name that identifies it in the trace file. */
-@API(status = STABLE, since = "0.1.0")
 public enum TraceKind {
     /** A message is sent. */
     SEND(0, "send"),

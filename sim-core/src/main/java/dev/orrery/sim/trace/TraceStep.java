@@ -2,7 +2,6 @@ package dev.orrery.sim.trace;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param disk the disk operations among the effects
  * @param isCompletion whether the trigger is the completion of something that the cause started, such as a sync
  */
-@API(status = API.Status.INTERNAL)
 public record TraceStep(
         long number,
         long at,

@@ -1,10 +1,7 @@
 package dev.orrery.sim.trace;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A fault in a trace.
@@ -17,7 +14,6 @@ import org.apiguardian.api.API;
  * @param until the end time in virtual nanoseconds; equal to the start time for an instantaneous fault, or {@link #OPEN} if the end is
  *     unknown
  */
-@API(status = STABLE, since = "0.1.0")
 public record TracedFault(
         String id, String op, String what, List<NodeId> nodes, List<List<NodeId>> groups, long until) {
     /** The end time of a fault whose duration is unknown. */

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of one run, {@code c1}, {@code c2} and so on, and their shared state. */
@@ -273,7 +272,6 @@ public final class Clients {
     }
 
     /** Returns, by operation, the virtual nanoseconds at which its client reported the start of its work. */
-    @API(status = API.Status.INTERNAL)
     public Map<Integer, Long> workStarts() {
         return workStarts;
     }

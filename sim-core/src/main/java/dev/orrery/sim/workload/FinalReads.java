@@ -1,9 +1,5 @@
 package dev.orrery.sim.workload;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /**
  * The final phase of a workload whose effects must eventually be visible everywhere. The load stops, and after a quiet period each client
  * reads the data. The history marks these reads as final.
@@ -11,7 +7,6 @@ import org.apiguardian.api.API;
  * @param loadUntil the virtual time in nanoseconds at which the load stops invoking operations
  * @param at the virtual time of the reads in nanoseconds
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record FinalReads(long loadUntil, long at) {
     /** The time between a read and the next one, in nanoseconds. */
     static final long PAUSE_NANOS = 100_000_000;

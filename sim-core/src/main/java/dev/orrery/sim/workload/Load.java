@@ -1,33 +1,26 @@
 package dev.orrery.sim.workload;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.time.Durations;
 import java.math.BigInteger;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** The number of clients and the times of their operations. Each client has at most one open operation. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public sealed interface Load {
 
     /** The maximum number of clients. */
     int MAX_CLIENTS = 100_000;
 
     /** The number of clients if a scenario specifies none. */
-    @API(status = API.Status.INTERNAL)
     int DEFAULT_CLIENTS = 5;
 
     /** The number of clients at which an {@linkplain #isElastic elastic} load stops adding clients. */
-    @API(status = API.Status.INTERNAL)
     int MAX_ELASTIC_CLIENTS = 10_000;
 
     /** Returns the number of clients at the start, from 1 to {@value #MAX_CLIENTS}. */
     int clients();
 
     /** Returns whether further clients send the requests of busy clients, so that each request is sent when it is due. */
-    @API(status = EXPERIMENTAL, since = "0.5.0")
     default boolean isElastic() {
         return false;
     }
@@ -37,7 +30,6 @@ public sealed interface Load {
      *
      * @param think pause between a response and the next operation, in nanoseconds
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Closed(int clients, Distribution think) implements Load {
         public Closed {
             requireClients(clients);
@@ -53,7 +45,6 @@ public sealed interface Load {
      * @param inPairs whether constant arrivals come two at a time, so that clients contend even at a low rate
      * @param isShared whether any idle client takes the next arrival, so that an arrival is delayed only if all clients are busy
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Open(int clients, Arrival arrival, List<Stage> stages, boolean inPairs, boolean isShared) implements Load {
         /** The maximum time between two operations, in nanoseconds: more than 100 years. */
         private static final long MAX_GAP = Long.MAX_VALUE / 2;
@@ -85,19 +76,16 @@ public sealed interface Load {
         }
 
         /** Returns this load as an elastic load that starts with the same clients. */
-        @API(status = API.Status.INTERNAL)
         public Open elastic() {
             return withClients(clients | ELASTIC);
         }
 
         /** Returns this load with the same total rate and a fixed number of clients. */
-        @API(status = API.Status.INTERNAL)
         public Open withClients(int other) {
             return new Open(other, arrival, stages, inPairs, isShared);
         }
 
         /** Returns this load with other stages. */
-        @API(status = API.Status.INTERNAL)
         public Open withStages(List<Stage> other) {
             return new Open(clients, arrival, other, inPairs, isShared);
         }
@@ -159,7 +147,6 @@ public sealed interface Load {
      * @param rate total rate of all clients
      * @param length duration in nanoseconds, greater than 0
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Stage(Rate rate, long length) {
         public Stage {
             if (length <= 0) {
@@ -170,7 +157,6 @@ public sealed interface Load {
     }
 
     /** The spacing of operations that arrive at a rate. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     enum Arrival {
         /** Evenly spaced. */
         CONSTANT,

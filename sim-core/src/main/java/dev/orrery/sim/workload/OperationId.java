@@ -1,9 +1,5 @@
 package dev.orrery.sim.workload;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
-import org.apiguardian.api.API;
-
 /**
  * An operation's identifier, which consists of its client and its ordinal for that client. It determines the operation, and in an open loop
  * also its time, independently of other clients.
@@ -11,7 +7,6 @@ import org.apiguardian.api.API;
  * @param client name of the client, such as {@code c1}
  * @param number ordinal among the operations of this client, from 1
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record OperationId(String client, long number) {
 
     /** Creates an identity after checking the number. */

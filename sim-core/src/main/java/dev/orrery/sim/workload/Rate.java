@@ -1,11 +1,8 @@
 package dev.orrery.sim.workload;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.time.Durations;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * A rate, such as {@code 200/s} or {@code 30/m}.
@@ -13,7 +10,6 @@ import org.apiguardian.api.API;
  * @param count number of operations, at least 1
  * @param per unit of time in nanoseconds, at least 1
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Rate(long count, long per) {
 
     private static final Pattern WORDS = Pattern.compile("([0-9]{1,9})[\\s\\p{Z}]*/[\\s\\p{Z}]*(\\p{L}+)[\\s\\p{Z}]*");

@@ -1,12 +1,8 @@
 package dev.orrery.sim.workload;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import java.util.Arrays;
-import org.apiguardian.api.API;
 
 /** The retries of all clients: when they happened, and of which operation. */
-@API(status = INTERNAL)
 public final class RetryLog {
     private long[] times = {};
     private int[] operations = {};

@@ -1,11 +1,7 @@
 package dev.orrery.algorithms.dynamo.ring;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A view of the cluster membership. An administrator changes the membership explicitly, one change at a time (DeCandia et al., §4.8.1), so
@@ -14,7 +10,6 @@ import org.apiguardian.api.API;
  * @param epoch the epoch number, starting at 1
  * @param members the members, ordered by node
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record View(long epoch, List<Member> members) {
     /** Copies the list. */
     public View {
@@ -27,7 +22,6 @@ public record View(long epoch, List<Member> members) {
      * @param node the member's node
      * @param disk the disk number, which starts at 1 and increases each time the disk is lost
      */
-    @API(status = STABLE, since = "0.1.0")
     public record Member(NodeId node, int disk) {}
 
     /** Returns a member's disk number, or 0 if the node is not a member. */

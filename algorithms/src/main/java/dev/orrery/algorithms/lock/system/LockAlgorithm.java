@@ -1,7 +1,5 @@
 package dev.orrery.algorithms.lock.system;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.algorithms.lock.DistributedLock;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
@@ -11,10 +9,8 @@ import dev.orrery.sim.system.Binary;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /** A factory for the servers and the client handles of one lock in one run. */
-@API(status = INTERNAL)
 public interface LockAlgorithm {
 
     /** Creates a server's process, at each boot. */

@@ -1,7 +1,5 @@
 package dev.orrery.algorithms.paxos.check;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.algorithms.paxos.PaxosState;
 import dev.orrery.algorithms.paxos.Proposal;
 import dev.orrery.sim.check.Counted;
@@ -12,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * actually has been (§2.1). A value is chosen once a majority of acceptors has accepted the same proposal, even if they did so at different
  * times or have since accepted another proposal.
  */
-@API(status = STABLE, since = "0.1.0")
 public final class Agreement extends PaxosInvariant {
     /** The acceptors of each proposal. */
     private final Map<Proposal, Set<NodeId>> proposals = new LinkedHashMap<>();

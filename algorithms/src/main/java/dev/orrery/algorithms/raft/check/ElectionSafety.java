@@ -1,18 +1,14 @@
 package dev.orrery.algorithms.raft.check;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.algorithms.raft.RaftChanges;
 import dev.orrery.algorithms.raft.RaftState;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.NodeId;
 import java.util.Map;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** Raft's Election Safety property: at most one leader can be elected in a given term (Fig. 3; §5.2). */
-@API(status = STABLE, since = "0.1.0")
 public final class ElectionSafety extends RaftInvariant<ElectionSafety.Memory> {
     private final Map<Long, NodeId> leaderOfTerm = new TreeMap<>();
 

@@ -1,12 +1,8 @@
 package dev.orrery.reports.plot;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** A named colour. The chart style sheet defines its light-mode and dark-mode values under the same name. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public enum Hue {
     BLUE,
     ORANGE,

@@ -1,12 +1,8 @@
 package dev.orrery.reports.plot;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** The data of a chart, independent of how it is drawn. */
-@API(status = STABLE, since = "0.1.0")
 public sealed interface Plot permits LinePlot, BarPlot, HeatPlot, SpanPlot, CirclePlot {
 
     /** Returns the base name of the chart's files, in lower case with hyphens. */

@@ -1,12 +1,8 @@
 package dev.orrery.reports.plot;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.List;
-import org.apiguardian.api.API;
 
 /** The appearance of a series. Series differ in texture, dashes or marks, so that colour is not the only difference. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public sealed interface Style {
 
     /**
@@ -14,7 +10,6 @@ public sealed interface Style {
      *
      * @param opacity the fill opacity, from 0 to 1
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Area(Hue hue, Texture texture, double opacity) implements Style {
         /** The style of a period in which a node is down. */
         public static final Area DOWN = new Area(Hue.VERMILION, Texture.HATCHED, 1);
@@ -26,7 +21,6 @@ public sealed interface Style {
     }
 
     /** The style of a line and its marks. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Pen(Hue hue, Dashes dashes, Mark mark) implements Style {}
 
     /**
@@ -35,7 +29,6 @@ public sealed interface Style {
      * @param degrees the hue, from 0 to 360
      * @param opacity from 0 to 1
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     record Tint(double degrees, double opacity) implements Style {
         /** Returns the colour as {@code 0xRRGGBB}. It is readable on light and dark backgrounds. */
         public int rgb() {
@@ -51,7 +44,6 @@ public sealed interface Style {
     }
 
     /** The fill of an area. All textures except {@link #PLAIN} have an outline. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     enum Texture {
         PLAIN,
         OUTLINED,
@@ -60,7 +52,6 @@ public sealed interface Style {
     }
 
     /** The dash pattern of a line. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     enum Dashes {
         /** No line, only marks. */
         NONE(0, 0),
@@ -84,7 +75,6 @@ public sealed interface Style {
     }
 
     /** The shape that marks a point. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     enum Mark {
         NONE,
         /** A small translucent dot, for thousands of points. */

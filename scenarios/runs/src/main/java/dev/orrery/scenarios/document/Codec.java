@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.document;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.sim.random.Seed;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -15,7 +13,6 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 
@@ -24,7 +21,6 @@ import tools.jackson.core.JsonGenerator;
  *
  * @param <V> the type of the values
  */
-@API(status = INTERNAL)
 public final class Codec<V> {
     /** A text. */
     public static final Codec<String> TEXT = new Codec<>(

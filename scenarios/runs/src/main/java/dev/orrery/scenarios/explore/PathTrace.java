@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.explore;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.version.Version;
@@ -17,11 +15,9 @@ import java.io.OutputStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The trace of one path of an exhaustive search. Its header contains everything needed to execute the path again. */
-@API(status = INTERNAL)
 public final class PathTrace {
     private final Subject subject;
     private final Seed seed;

@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.folder;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -9,10 +7,8 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import org.apiguardian.api.API;
 
 /** An exception thrown if an output file or a run directory cannot be written or read. The message identifies the file and the reason. */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class FolderException extends Exception {
     private static final long serialVersionUID = 1;
 

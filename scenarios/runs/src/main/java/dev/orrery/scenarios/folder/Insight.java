@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.folder;
 
 import static dev.orrery.scenarios.document.Codec.NUMBER;
-import static org.apiguardian.api.API.Status.INTERNAL;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.document.Codec;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
@@ -27,7 +25,6 @@ import tools.jackson.core.JacksonException;
  * @param log the merged log of faults and native programs; empty if the run has none
  * @param arguments the scenario and the options for the commands that analyse the run; empty if they are unknown
  */
-@API(status = INTERNAL)
 public record Insight(
         @Nullable Shrunk shrunk,
         @Nullable FailureProbability likelihood,

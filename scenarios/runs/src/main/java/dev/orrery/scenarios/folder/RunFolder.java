@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.folder;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
@@ -15,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The output directory of one run. Files are written to a temporary directory, and are moved into place when all are complete. Until
@@ -31,7 +28,6 @@ import org.apiguardian.api.API;
  * }
  * }</pre>
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public final class RunFolder implements AutoCloseable {
     /** The verdict and the measurements. Of the files from which the HTML report is generated, this one is written last. */
     public static final String RESULT = "result.json";
@@ -96,7 +92,6 @@ public final class RunFolder implements AutoCloseable {
 
     /** The content of a text file, in UTF-8. */
     @FunctionalInterface
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public interface Text {
         /** Writes the whole content; the caller closes the writer. */
         void writeTo(Writer out) throws IOException;
@@ -104,7 +99,6 @@ public final class RunFolder implements AutoCloseable {
 
     /** The content of a binary file. */
     @FunctionalInterface
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public interface Bytes {
         /** Writes the whole content; the caller closes the stream. */
         void writeTo(OutputStream out) throws IOException;
@@ -301,7 +295,6 @@ public final class RunFolder implements AutoCloseable {
     }
 
     /** A file that appears under its final name only when it is complete. It replaces any file with that name. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public static final class NewFile implements AutoCloseable {
         private final OutputFile file;
 

@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.folder;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.document.InvalidDocumentException;
@@ -22,7 +20,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The contents of a run directory, except its trace.
@@ -34,7 +31,6 @@ import org.apiguardian.api.API;
  * @param insight the results of the failure analyses
  * @param notices notices about missing files, and the result's notices
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record SavedRun(
         RunResult result, String reproduce, History history, String scenario, Insight insight, List<String> notices) {
     /** Copies the list. */
@@ -55,7 +51,6 @@ public record SavedRun(
     }
 
     /** Writes the same files, and keeps the command's scenario and options for the other commands that the report suggests. */
-    @API(status = API.Status.INTERNAL)
     public static SavedRun save(
             RunFolder folder, Subject subject, FinishedRun run, String reproduce, List<String> arguments)
             throws FolderException {

@@ -1,10 +1,7 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.exhibit.BackendLoad;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The CPU load on a run's servers.
@@ -15,7 +12,6 @@ import org.apiguardian.api.API;
  * @param hotKeys the keys that got far more operations than others, the hottest first
  * @param backends the requests to each server of a load balancer after the warm-up; empty for other systems
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record CapacityFigures(
         String remark,
         List<String> latencyRemarks,
@@ -48,10 +44,8 @@ public record CapacityFigures(
      * @param handled the number of messages that it handled
      * @param lost the number of messages dropped because its queue was full
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record ServerLoad(String node, int cores, int busyPercent, int longestQueue, long handled, long lost) {}
 
     /** A hot key and its percentage of all operations, from 0 to 100. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record HotKey(String key, int percent) {}
 }

@@ -1,11 +1,8 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param heldBack descriptions of faults that were due but skipped, with the reasons
  * @param warnings the settings that changed the experiment, and the faults that never fired or had no effect
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ExecutedPlan(
         List<Step> steps, String yaml, List<String> neverFired, List<String> heldBack, List<FaultWarning> warnings) {
 
@@ -49,13 +45,11 @@ public record ExecutedPlan(
     }
 
     /** Returns the warnings on a topic. */
-    @API(status = API.Status.INTERNAL)
     public List<FaultWarning> warnings(FaultWarning.Topic topic) {
         return warnings.stream().filter(warning -> warning.topic() == topic).toList();
     }
 
     /** Returns the warnings that belong beside the verdict: those that matter and are about a key of the scenario. */
-    @API(status = EXPERIMENTAL, since = "0.5.0")
     public List<FaultWarning> caveats() {
         return warnings.stream()
                 .filter(warning -> warning.topic() != FaultWarning.Topic.STEP && !warning.isMinor())
@@ -63,7 +57,6 @@ public record ExecutedPlan(
     }
 
     /** Returns the executed faults that had an effect. */
-    @API(status = EXPERIMENTAL, since = "0.5.0")
     public List<Step> effective() {
         Set<String> idle = warnings.stream().map(FaultWarning::key).collect(Collectors.toSet());
         return steps.stream().filter(step -> !idle.contains(step.id())).toList();
@@ -88,7 +81,6 @@ public record ExecutedPlan(
      * @param direction {@code to} or {@code from} for a one-way partition of these nodes; otherwise null
      * @param what a description of its effect
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Step(
             String id,
             long at,

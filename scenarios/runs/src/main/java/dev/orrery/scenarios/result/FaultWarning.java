@@ -1,9 +1,6 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.regex.Pattern;
-import org.apiguardian.api.API;
 
 /**
  * A warning about a fault of the scenario that never fired or had no effect, so that the run did not test it. A warning without a fault
@@ -15,14 +12,11 @@ import org.apiguardian.api.API;
  * @param fired whether the fault fired at least once
  * @param reason the cause, as a clause
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record FaultWarning(String key, String fault, boolean fired, String reason) {
     /** The key of the warning that a test of services finished long before the faults did. */
-    @API(status = API.Status.INTERNAL)
     public static final String SHORT_TEST = "test.run";
 
     /** The key of the warning that no random fault had an effect. */
-    @API(status = API.Status.INTERNAL)
     public static final String NO_FAULT = "nemesis";
 
     /** The mark of a minor warning. A released record cannot gain a component for it. */
@@ -31,7 +25,6 @@ public record FaultWarning(String key, String fault, boolean fired, String reaso
     private static final Pattern STEP = Pattern.compile("f[0-9]+");
 
     /** The subjects of warnings. */
-    @API(status = API.Status.INTERNAL)
     public enum Topic {
         /** A setting that changed the experiment. */
         SETTING,
@@ -42,13 +35,11 @@ public record FaultWarning(String key, String fault, boolean fired, String reaso
     }
 
     /** Creates a warning about the setting at a path, from a sentence that says what happened and what to change. */
-    @API(status = API.Status.INTERNAL)
     public static FaultWarning ofSetting(String key, String sentence) {
         return new FaultWarning(key, "", true, sentence);
     }
 
     /** Returns this warning for the JSON result only, because it calls for no action. */
-    @API(status = API.Status.INTERNAL)
     public FaultWarning minor() {
         return new FaultWarning(key, fault, fired, reason + MINOR);
     }
@@ -58,7 +49,6 @@ public record FaultWarning(String key, String fault, boolean fired, String reaso
     }
 
     /** Returns what the warning is about. */
-    @API(status = API.Status.INTERNAL)
     public Topic topic() {
         return fault.isEmpty() ? Topic.SETTING : STEP.matcher(key).matches() ? Topic.STEP : Topic.FAULT;
     }

@@ -4,7 +4,6 @@ import dev.orrery.scenarios.Threshold;
 import dev.orrery.sim.check.Fact;
 import java.util.List;
 import java.util.Map;
-import org.apiguardian.api.API;
 
 /**
  * The requests of a run in each stretch of time between the starts and ends of its faults.
@@ -16,7 +15,6 @@ import org.apiguardian.api.API;
  * @param slowFrom the latency in nanoseconds from which a request is slow; 0 before 0.7.0
  * @param facts what the system and its nodes recorded, by start time; empty in a sweep
  */
-@API(status = API.Status.INTERNAL)
 public record ImpactTable(
         String operation,
         List<ImpactPeriod> periods,

@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
 import dev.orrery.sim.history.Operation;
@@ -10,7 +8,6 @@ import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * Latency statistics, in nanoseconds from the time at which each operation was due. The values are exact: a quantile is the
@@ -20,7 +17,6 @@ import org.apiguardian.api.API;
  * @param count the number of operations, at least 1
  * @param mean the mean, rounded down
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record LatencyFigures(String f, long count, long p50, long p90, long p99, long p999, long max, long mean) {
 
     /** The name for all operations together. */
@@ -40,7 +36,6 @@ public record LatencyFigures(String f, long count, long p50, long p90, long p99,
     }
 
     /** Returns the overall and per-name statistics for a ledger's requests, successful or not; empty if none has a latency. */
-    @API(status = API.Status.INTERNAL)
     public static List<LatencyFigures> of(RequestLedger ledger) {
         List<Request> timed = ledger.timed();
         List<LatencyFigures> figures = new ArrayList<>();
@@ -56,7 +51,6 @@ public record LatencyFigures(String f, long count, long p50, long p90, long p99,
     }
 
     /** Returns the statistics of at least one latency. */
-    @API(status = API.Status.INTERNAL)
     public static LatencyFigures of(String name, LatencyDistribution all) {
         return new LatencyFigures(
                 name,

@@ -1,13 +1,10 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import dev.orrery.sim.metrics.Gauge;
 import dev.orrery.sim.metrics.Metrics;
 import java.util.ArrayList;
 import java.util.List;
 import org.HdrHistogram.Histogram;
-import org.apiguardian.api.API;
 
 /**
  * The metrics of a run, ordered by name and label.
@@ -16,7 +13,6 @@ import org.apiguardian.api.API;
  * @param gauges numbers that change over virtual time
  * @param histograms distributions of durations
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record MetricFigures(List<CounterFigure> counters, List<GaugeFigure> gauges, List<HistogramFigure> histograms) {
 
     /** No metrics, for runs that do not record them. */
@@ -30,7 +26,6 @@ public record MetricFigures(List<CounterFigure> counters, List<GaugeFigure> gaug
     }
 
     /** A counter at the end of the run. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record CounterFigure(String name, String label, long value) {}
 
     /**
@@ -40,7 +35,6 @@ public record MetricFigures(List<CounterFigure> counters, List<GaugeFigure> gaug
      * @param mean the mean over virtual time
      * @param points the changes of the value, in chronological order
      */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record GaugeFigure(String name, String label, long last, long max, double mean, List<Point> points) {
         /** Copies the list. */
         public GaugeFigure {
@@ -49,11 +43,9 @@ public record MetricFigures(List<CounterFigure> counters, List<GaugeFigure> gaug
     }
 
     /** A value of a gauge, and the virtual time in nanoseconds from which it holds. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record Point(long at, long value) {}
 
     /** A summary of a histogram. Its values are in nanoseconds and accurate to 0.1%. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record HistogramFigure(String name, String label, long count, long p50, long p99, long max) {}
 
     /**

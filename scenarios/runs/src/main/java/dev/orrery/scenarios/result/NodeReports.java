@@ -1,9 +1,6 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * The roles and states that nodes reported, in chronological order.
@@ -11,7 +8,6 @@ import org.apiguardian.api.API;
  * @param roles the role changes
  * @param states the changes of reported state values
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record NodeReports(List<RoleChange> roles, List<StateChange> states) {
 
     /** No reports, also used for runs that do not record them. */
@@ -24,10 +20,8 @@ public record NodeReports(List<RoleChange> roles, List<StateChange> states) {
     }
 
     /** A change of a node's role, with its virtual time in nanoseconds. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record RoleChange(long at, String node, String role) {}
 
     /** A change of a reported state value, with its virtual time in nanoseconds. */
-    @API(status = EXPERIMENTAL, since = "0.3.0")
     public record StateChange(long at, String node, String name, long value) {}
 }

@@ -1,11 +1,7 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
-import org.apiguardian.api.API;
 
 /**
  * The number of operations in a history, by result.
@@ -15,10 +11,8 @@ import org.apiguardian.api.API;
  * @param info operations with an unknown outcome
  * @param open operations in progress when the run ended
  */
-@API(status = STABLE, since = "0.3.0")
 public record OperationCounts(long ok, long fail, long info, long open) {
     /** Creates a result. Later versions may add components. */
-    @API(status = INTERNAL)
     public OperationCounts {}
 
     /** Counts a history's operations. */

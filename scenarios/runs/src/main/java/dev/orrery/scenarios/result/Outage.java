@@ -1,9 +1,6 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A period in which clients were waiting and no operation succeeded, long enough for users to notice.
@@ -17,7 +14,6 @@ import org.apiguardian.api.API;
  *     there was none, {@code with the run} if no response arrived
  * @param operations the operations that waited longest, by their indices in the history
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record Outage(
         long from, long to, String scope, List<String> faults, String reason, String end, List<Integer> operations) {
     /** Copies the lists. */

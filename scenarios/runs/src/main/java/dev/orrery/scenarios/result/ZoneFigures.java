@@ -1,10 +1,7 @@
 package dev.orrery.scenarios.result;
 
-import static org.apiguardian.api.API.Status.EXPERIMENTAL;
-
 import java.util.List;
 import java.util.function.ToLongFunction;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param outages the user-visible periods without a successful operation in this zone
  * @param requests the outcomes and latencies of all their requests that were due after the warm-up
  */
-@API(status = EXPERIMENTAL, since = "0.3.0")
 public record ZoneFigures(
         String zone,
         int clients,

@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.run;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.observe.ProgramOutput;
@@ -17,10 +15,8 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /** The log of a finished run, which merges the {@link ProgramOutput} with the faults and the failures. */
-@API(status = INTERNAL)
 public final class NodeLog {
     private static final Pattern WRITTEN = Pattern.compile(" *(\\d{1,9})\\.(\\d{3})s (\\S+)(.*)");
 
@@ -30,7 +26,6 @@ public final class NodeLog {
      * @param at the time in nanoseconds
      * @param source the node that printed it, or a word such as {@code fault}
      */
-    @API(status = INTERNAL)
     public record Line(long at, String source, String text) {
         /** Returns the line with its time, and with its source in a column of this width. */
         public String format(int width) {

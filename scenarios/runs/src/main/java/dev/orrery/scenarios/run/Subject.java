@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.run;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
@@ -15,7 +13,6 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A scenario and its text, which is part of a trace, so that a trace is enough to reproduce the run.
@@ -24,7 +21,6 @@ import org.apiguardian.api.API;
  * @param text the text of the whole file
  * @param sha256 the hash of the text in UTF-8, in lower-case hexadecimal digits
  */
-@API(status = INTERNAL)
 public record Subject(Scenario scenario, String text, String sha256) {
 
     /** Creates a subject with the hash of its text. */

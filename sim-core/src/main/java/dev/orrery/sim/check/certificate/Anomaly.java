@@ -1,11 +1,6 @@
 package dev.orrery.sim.check.certificate;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /** The kinds of violations that an {@link Explanation} can report. */
-@API(status = STABLE, since = "0.1.0")
 public enum Anomaly {
     STALE_READ("stale-read", "A read returned a value that had been overwritten before the read started."),
     FRACTURED_READ("fractured-read", "A transaction read some of another transaction's writes, but not all of them."),

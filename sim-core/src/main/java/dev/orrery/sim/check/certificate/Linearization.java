@@ -1,17 +1,13 @@
 package dev.orrery.sim.check.certificate;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.history.Interval;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A proof that a history is linearizable: a legal order for each object, confirmed by a verifier that is independent of the search.
  *
  * @param objects the legal orders, in the order in which the objects were decided
  */
-@API(status = STABLE, since = "0.1.0")
 public record Linearization(List<LegalOrder> objects) implements Certificate {
 
     /** Copies the list. */
@@ -26,7 +22,6 @@ public record Linearization(List<LegalOrder> objects) implements Certificate {
      * @param order all operations that received a response, plus the operations with an unknown outcome that are needed to explain the
      *     responses
      */
-    @API(status = STABLE, since = "0.1.0")
     public record LegalOrder(String object, List<Interval> order) {
 
         /** Returns the history indices of the operations, in this order. */

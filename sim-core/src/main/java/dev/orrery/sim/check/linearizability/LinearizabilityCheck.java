@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.linearizability;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
@@ -33,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  * searches take turns, with a growing portion of the budget, so that one hard object cannot hide a violation in another. The checker never
  * reads a clock, so the verdict is the same on every machine.
  */
-@API(status = STABLE, since = "0.1.0")
 public final class LinearizabilityCheck implements HistoryCheck {
     /** The default memory budget, in bytes. */
     public static final long DEFAULT_MEMORY = SearchBudget.DEFAULT_BYTES;

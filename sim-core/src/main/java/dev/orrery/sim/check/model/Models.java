@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.model;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.check.model.LockModels.CountingSemaphoreModel;
 import dev.orrery.sim.check.model.LockModels.LockModel;
 import dev.orrery.sim.check.model.LockModels.MutexModel;
@@ -15,10 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /** A registry of models by name. It contains the built-in models and any models that a {@link ModelProvider} adds or replaces. */
-@API(status = STABLE, since = "0.1.0")
 public final class Models {
 
     private record Entry(String name, String description, Model<?> model) implements ModelProvider {}
@@ -26,7 +22,6 @@ public final class Models {
     private final TreeMap<String, ModelProvider> byName = new TreeMap<>();
 
     /** Returns whether Orrery wrote a model, and therefore knows what its operations and responses mean. */
-    @API(status = API.Status.INTERNAL)
     public static boolean isBuiltIn(Model<?> model) {
         Model<?> kind = model instanceof InitializedModel<?> begun ? begun.model() : model;
         return kind instanceof BundledModel
@@ -34,7 +29,6 @@ public final class Models {
     }
 
     /** Returns whether a custom model overrides {@link Model#object}. */
-    @API(status = API.Status.INTERNAL)
     public static boolean namesObjects(Model<?> model) {
         Model<?> kind = model instanceof InitializedModel<?> begun ? begun.model() : model;
         try {

@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.model;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -9,7 +7,6 @@ import java.util.Iterator;
 import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * <p>It is a treap whose priorities are the hashes of the values (Seidel and Aragon, Randomized search trees, 1996), so
  * equal bags have the same shape whatever the order of their changes.
  */
-@API(status = INTERNAL)
 public final class PersistentBag implements Iterable<Object> {
 
     /** The bag without values. */

@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.session;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
@@ -18,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * ignored if the same value was written to it twice, or if two reads of a list contradict each other. The result is
  * then inconclusive, unless another key shows a violation.
  */
-@API(status = STABLE, since = "0.1.0")
 public final class SessionCheck implements HistoryCheck {
     private final SessionGuarantee guarantee;
 

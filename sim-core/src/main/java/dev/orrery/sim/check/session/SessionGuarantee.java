@@ -1,18 +1,14 @@
 package dev.orrery.sim.check.session;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The session guarantees of Terry et al. (Session guarantees for weakly consistent replicated data, PDIS 1994), and causal
  * consistency.
  */
-@API(status = STABLE, since = "0.1.0")
 public enum SessionGuarantee {
     /** Reads see the session's last write, or a newer write. */
     READ_YOUR_WRITES(

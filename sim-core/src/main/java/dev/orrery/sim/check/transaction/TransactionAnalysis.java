@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.transaction;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.check.transaction.dependency.SearchLimits;
 import dev.orrery.sim.check.transaction.inference.Finding;
 import dev.orrery.sim.check.transaction.inference.Findings;
@@ -13,7 +11,6 @@ import dev.orrery.sim.history.History;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 
 /**
  * All transaction anomalies in a history, regardless of the isolation level being checked.
@@ -25,7 +22,6 @@ import org.apiguardian.api.API;
  * @param undecided the anomalies that the search could neither confirm nor rule out within its budget
  * @param strongest the strongest ordering that the history records
  */
-@API(status = STABLE, since = "0.1.0")
 public record TransactionAnalysis(
         List<Finding> findings,
         Map<Anomaly, Integer> counts,

@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.transaction;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
@@ -22,7 +20,6 @@ import dev.orrery.sim.history.Operation.Outcome;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * not refuted. If no violation is found, the result is inconclusive when the history does not fit the model, is ambiguous because a value
  * was written twice, or does not record the order that the level requires.
  */
-@API(status = STABLE, since = "0.1.0")
 public final class TransactionCheck implements HistoryCheck {
     /** The reason why transactions that only write exercise no check. */
     static final String NO_READ = "no committed transaction read a value";

@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.transaction;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import dev.orrery.sim.check.transaction.dependency.SearchLimits;
 import dev.orrery.sim.check.transaction.inference.Findings;
 import dev.orrery.sim.check.transaction.inference.PredicateReads;
@@ -16,11 +14,9 @@ import dev.orrery.sim.history.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The data model of the transactions in a history. */
-@API(status = STABLE, since = "0.1.0")
 public enum TransactionModel {
     /** Lists, to which each element is appended only once: {@code [:append x 5]}, {@code [:r x [3 5]]}. */
     LIST_APPEND("list-append") {

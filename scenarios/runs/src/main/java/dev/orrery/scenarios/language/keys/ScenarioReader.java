@@ -17,7 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The reader of scenarios and studies. It collects all problems of a file instead of stopping at the first. */
@@ -144,7 +143,6 @@ public final class ScenarioReader {
         }
 
         /** Returns whether a problem was found. */
-        @API(status = API.Status.INTERNAL)
         public boolean has(ProblemCode code) {
             return problems().stream().anyMatch(problem -> problem.code() == code);
         }

@@ -1,15 +1,10 @@
 package dev.orrery.scenarios.run.play;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
-import org.apiguardian.api.API;
-
 /**
  * Code that drives a run step by step. If a system's cluster is a script, the script starts the nodes, injects the faults and decides when the
  * run ends, and the scenario's servers, workload, faults and duration are not used.
  */
 @FunctionalInterface
-@API(status = INTERNAL)
 public interface Script {
     /**
      * Drives a run, which ends when this method returns.

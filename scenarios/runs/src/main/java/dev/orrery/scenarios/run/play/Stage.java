@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.run.play;
 
-import static org.apiguardian.api.API.Status.INTERNAL;
-
 import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.Progress;
@@ -20,11 +18,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The run that a {@link Script} drives, with a log of what its nodes print and what the script does. All times are in nanoseconds. */
-@API(status = INTERNAL)
 public final class Stage {
 
     /** Unwinds a script whose run is over. It is an error, so that the script's handlers for exceptions do not catch it. */

@@ -5,13 +5,11 @@ import static dev.orrery.sim.check.transaction.isolation.Isolation.READ_UNCOMMIT
 import static dev.orrery.sim.check.transaction.isolation.Isolation.REPEATABLE_READ;
 import static dev.orrery.sim.check.transaction.isolation.Isolation.SERIALIZABLE;
 import static dev.orrery.sim.check.transaction.isolation.Isolation.SNAPSHOT_ISOLATION;
-import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * The kinds of transaction anomalies, most severe first. The names come from Elle (Kingsbury and Alvaro, Elle: Inferring Isolation
@@ -21,7 +19,6 @@ import org.apiguardian.api.API;
  * (read dependency: it read a version) and {@code rw} (anti-dependency: it replaced a version that the other transaction had read). If the
  * cycle depends on session order or real-time order, its name ends with {@code -process} or {@code -realtime}.
  */
-@API(status = STABLE, since = "0.1.0")
 public enum Anomaly {
     /** A read returned a value that was never written. */
     GARBAGE_READ("garbage-read", READ_UNCOMMITTED),

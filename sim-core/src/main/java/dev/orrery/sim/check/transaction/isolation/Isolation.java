@@ -1,14 +1,9 @@
 package dev.orrery.sim.check.transaction.isolation;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /**
  * The degree to which concurrent transactions are isolated, defined by the anomalies that Adya's dependency graphs may not contain
  * (Weak Consistency: A Generalized Theory and Optimistic Implementations for Distributed Transactions, 1999).
  */
-@API(status = STABLE, since = "0.1.0")
 public enum Isolation {
     /** PL-1: no cycle consists only of write dependencies. */
     READ_UNCOMMITTED("read-uncommitted", 0b00001),

@@ -1,7 +1,5 @@
 package dev.orrery.sim.check.transaction.isolation;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -10,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.apiguardian.api.API;
 
 /**
  * An isolation level that a store may guarantee: a degree of isolation, together with an order that transactions must respect.
@@ -21,7 +18,6 @@ import org.apiguardian.api.API;
  * @param isolation the degree of isolation
  * @param ordering the order that transactions must respect
  */
-@API(status = STABLE, since = "0.1.0")
 public record IsolationLevel(Isolation isolation, Ordering ordering) {
     private static final String STRONG_SESSION = "strong-session-";
     private static final String STRONG = "strong-";

@@ -1,11 +1,6 @@
 package dev.orrery.sim.check.transaction.isolation;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /** The order in which transactions must take effect, in addition to the dependencies between their reads and writes. */
-@API(status = STABLE, since = "0.1.0")
 public enum Ordering {
     /** No additional order. */
     NONE("", 0),

@@ -1,11 +1,6 @@
 package dev.orrery.sim.check.transaction.log;
 
-import static org.apiguardian.api.API.Status.STABLE;
-
-import org.apiguardian.api.API;
-
 /** Thrown if an operation is not a transaction, or does not fit the {@code TransactionModel} of its history. */
-@API(status = STABLE, since = "0.1.0")
 public final class MalformedTransaction extends Exception {
     private static final long serialVersionUID = 1;
 
