@@ -42,8 +42,8 @@ final class EtcdServers {
                 deployment.members.stream()
                         .map(member -> member + "=http://" + Tcp.hostAddress(member) + ":2380")
                         .collect(Collectors.joining(",", "--initial-cluster=", ""))));
-        // Scenarios that 0.3.0 wrote have a comma and a space between the items of a list.
-        Stream.of(deployment.get(FLAGS).split(",?\\s+", -1))
+
+        Stream.of(deployment.get(FLAGS).split("\\s+", -1))
                 .filter(word -> !word.isEmpty())
                 .forEach(arguments::add);
         return deployment.programs(

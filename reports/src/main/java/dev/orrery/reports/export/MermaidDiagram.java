@@ -117,8 +117,7 @@ public final class MermaidDiagram {
         present.add(message.node());
         present.add(to);
         return message.node() + arrow + to + ": "
-                + escaped(
-                        message.text("type") + term(message) + fate + ", sent " + Format.exportedTime(message.time()));
+                + escaped(message.text("type") + term(message) + fate + ", sent " + Format.time(message.time()));
     }
 
     private static String term(TraceEvent message) {
@@ -145,7 +144,7 @@ public final class MermaidDiagram {
     }
 
     private static String acrossAll(TraceEvent event, String words) {
-        return ACROSS_ALL + escaped(Format.exportedTime(event.time()) + " " + words);
+        return ACROSS_ALL + escaped(Format.time(event.time()) + " " + words);
     }
 
     /** Escapes semicolons, which end a statement, and number signs, which begin a character code. */

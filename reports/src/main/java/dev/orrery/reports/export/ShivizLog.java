@@ -52,7 +52,7 @@ public final class ShivizLog {
                                     clock.merge(node, count, (one, other) -> Math.max((Long) one, (Long) other)));
                 }
             }
-            out.write(Format.exportedTime(event.time()) + " " + words
+            out.write(Format.time(event.time()) + " " + words
                     + (event.step() == 0 ? "" : " (step " + event.step() + ")") + "\n" + event.node() + " "
                     + Json.of(clock) + "\n");
         });

@@ -217,8 +217,8 @@ public final class LogAnalysis {
 
     private void measure(String name, LatencyDistribution latencies) {
         for (Threshold threshold : thresholds) {
-            if (threshold.kind().isLatency() && threshold.f().equals(name)) {
-                threshold.statistic(latencies).ifPresent(value -> limitedLatencies.put(threshold, value));
+            if (threshold.metric().kind().isLatency() && threshold.metric().f().equals(name)) {
+                threshold.metric().statistic(latencies).ifPresent(value -> limitedLatencies.put(threshold, value));
             }
         }
     }

@@ -49,10 +49,11 @@ public final class LogThresholds {
     }
 
     static RunResult.Threshold check(Threshold threshold, LogAnalysis log) {
-        RequestGroup group = threshold.f().equals(Threshold.ALL_OPERATIONS)
+        RequestGroup group = threshold.metric().f().equals(Threshold.ALL_OPERATIONS)
                 ? log.total
                 : log.endpoints.stream()
-                        .filter(endpoint -> endpoint.name().equals(threshold.f()))
+                        .filter(endpoint ->
+                                endpoint.name().equals(threshold.metric().f()))
                         .findFirst()
                         .orElse(null);
         if (group == null) {
@@ -61,12 +62,13 @@ public final class LogThresholds {
                     "no counted request has this endpoint: it is misspelled, absent or among the skipped lines",
                     Verdict.INCONCLUSIVE);
         }
-        MetricKind measure = threshold.kind();
+        MetricKind measure = threshold.metric().kind();
         if (!log.hasTimes && !measure.isLatency()) {
             return result(threshold, "the file has only latencies", Verdict.INCONCLUSIVE);
         }
-        RequestCounts counts =
-                threshold.name().endsWith(SERVER_ERRORS) ? onlyServerErrors(group, threshold.f(), log) : group.counts();
+        RequestCounts counts = threshold.metric().name().endsWith(SERVER_ERRORS)
+                ? onlyServerErrors(group, threshold.metric().f(), log)
+                : group.counts();
         BigDecimal value = measure == MetricKind.THROUGHPUT
                 ? log.perSecond(group.counts().ok())
                 : measure.of(counts).map(threshold::convert).orElse(log.limitedLatencies.get(threshold));
@@ -111,8 +113,8 @@ public final class LogThresholds {
 
     /** Returns why a limit may be met only because of what the log lacks; otherwise null. */
     private static @Nullable String doubt(Threshold threshold, RequestCounts counts, LogAnalysis log) {
-        MetricKind measure = threshold.kind();
-        Optional<String> rival = log.rareNames.rivalOf(threshold.f());
+        MetricKind measure = threshold.metric().kind();
+        Optional<String> rival = log.rareNames.rivalOf(threshold.metric().f());
         if (rival.isPresent()) {
             return "met without the requests for " + rival.get() + "; check the two thresholds separately";
         } else if (!log.duplicates.isEmpty()) {
@@ -151,9 +153,9 @@ public final class LogThresholds {
 
     private static @Nullable String doubtAboutShare(Threshold threshold, RequestCounts counts, LogAnalysis log) {
         // A timeout with the outcome info is no failure, as in a run. Any other unknown outcome may hide failures.
-        long stated = log.errors("info"::equals, threshold.f());
+        long stated = log.errors("info"::equals, threshold.metric().f());
         long excused = counts.ok() > 0 && log.keptUp ? stated : 0;
-        long unclear = threshold.kind() == MetricKind.FAILED ? Math.max(0, counts.unknown() - excused) : 0;
+        long unclear = threshold.metric().kind() == MetricKind.FAILED ? Math.max(0, counts.unknown() - excused) : 0;
         long late = stated > 0 ? Math.min(counts.ok(), log.maybeLate) : 0;
         RequestCounts worst = counts.plus(new RequestCounts(-late, late, unclear, -unclear, 0, 0, 0));
         if (!holds(threshold, worst)) {
@@ -161,7 +163,7 @@ public final class LogThresholds {
                     + (late > 0 ? " or deadline" : "");
         }
         // The total includes the dropped iterations, but the log does not say which endpoints they would have called.
-        long dropped = threshold.f().equals(Threshold.ALL_OPERATIONS)
+        long dropped = threshold.metric().f().equals(Threshold.ALL_OPERATIONS)
                 ? 0
                 : log.total.counts().neverSent();
         if (!holds(threshold, worst.plus(new RequestCounts(0, 0, 0, 0, dropped, 0, 0)))) {
@@ -172,13 +174,13 @@ public final class LogThresholds {
 
     /** Returns how many requests may be missing: at most a tenth of those that the limit allows to be slow or to fail. */
     private static long tolerated(Threshold threshold, long due) {
-        MetricKind measure = threshold.kind();
+        MetricKind measure = threshold.metric().kind();
         BigDecimal allowed = BigDecimal.ONE;
         if (measure.isShare()) {
             BigDecimal limit = threshold.convert(threshold.limit()).movePointLeft(2);
             allowed = measure.judge(1) > 0 ? allowed.subtract(limit) : limit;
         } else if (measure.isLatency() && measure != MetricKind.MEAN) {
-            allowed = allowed.subtract(threshold.quantile());
+            allowed = allowed.subtract(threshold.metric().quantile());
         }
         return Math.min(
                 due / REQUESTS_PER_GAP,
@@ -186,10 +188,11 @@ public final class LogThresholds {
     }
 
     private static boolean holds(Threshold threshold, RequestCounts counts) {
-        return threshold.holds(threshold.convert(threshold.kind().of(counts).orElseThrow()));
+        return threshold.holds(
+                threshold.convert(threshold.metric().kind().of(counts).orElseThrow()));
     }
 
     private static RunResult.Threshold result(Threshold threshold, String value, Verdict verdict) {
-        return new RunResult.Threshold(threshold.label(), threshold.bound(), value, verdict);
+        return new RunResult.Threshold(threshold.metric().label(), threshold.bound(), value, verdict);
     }
 }

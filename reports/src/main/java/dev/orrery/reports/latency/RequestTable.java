@@ -131,8 +131,8 @@ public final class RequestTable {
 
     /** Creates an empty table, in which an endpoint with a threshold always keeps its name. */
     public RequestTable(List<Threshold> thresholds) {
-        rareNames = new RareNames(
-                new TreeSet<>(thresholds.stream().map(Threshold::f).toList()));
+        rareNames = new RareNames(new TreeSet<>(
+                thresholds.stream().map(threshold -> threshold.metric().f()).toList()));
     }
 
     /**

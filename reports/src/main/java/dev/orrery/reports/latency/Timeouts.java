@@ -19,7 +19,7 @@ final class Timeouts {
 
     /** Returns whether a latency would miss its upper limit if these requests had waited longer. */
     static boolean mayMiss(Threshold threshold, RequestTable table) {
-        return threshold.kind().isLatency()
+        return threshold.metric().kind().isLatency()
                 && threshold.isUpperLimit()
                 && (!table.unanswered.isEmpty()
                         || table.sources.stream().anyMatch(source -> source.withoutDuration() > 0))
@@ -40,11 +40,11 @@ final class Timeouts {
     }
 
     private static boolean isMissedIfEndless(Threshold threshold, RequestTable table) {
-        boolean isOfAll = threshold.f().equals(Threshold.ALL_OPERATIONS);
-        List<String> names = isOfAll ? List.of(threshold.f()) : List.copyOf(table.endpoints.keySet());
-        IntPredicate isLimited =
-                request -> isOfAll || names.get(table.endpoint(request)).equals(threshold.f());
-        if (threshold.kind() == MetricKind.MEAN) {
+        boolean isOfAll = threshold.metric().f().equals(Threshold.ALL_OPERATIONS);
+        List<String> names = isOfAll ? List.of(threshold.metric().f()) : List.copyOf(table.endpoints.keySet());
+        IntPredicate isLimited = request -> isOfAll
+                || names.get(table.endpoint(request)).equals(threshold.metric().f());
+        if (threshold.metric().kind() == MetricKind.MEAN) {
             // One endless request decides a mean.
             return IntStream.range(0, table.size()).filter(isLimited).anyMatch(table::timedOut);
         }
@@ -59,15 +59,15 @@ final class Timeouts {
                 missed.add(name);
             }
         });
-        return missed.contains(threshold.f());
+        return missed.contains(threshold.metric().f());
     }
 
     /** Judges a percentile as if the requests without a duration were the slowest. */
     private static boolean holds(Threshold threshold, LatencyDistribution latencies, long untimed) {
-        if (threshold.kind() != MetricKind.PERCENTILE || latencies.count() == 0) {
-            return threshold.statistic(latencies).map(threshold::holds).orElse(true);
+        if (threshold.metric().kind() != MetricKind.PERCENTILE || latencies.count() == 0) {
+            return threshold.metric().statistic(latencies).map(threshold::holds).orElse(true);
         }
-        double fraction = threshold.quantile().doubleValue() * (1 + untimed / (double) latencies.count());
+        double fraction = threshold.metric().quantile().doubleValue() * (1 + untimed / (double) latencies.count());
         return fraction <= 1 && threshold.holds(BigDecimal.valueOf(latencies.quantile(fraction)));
     }
 }

@@ -121,7 +121,7 @@ final class BalanceSection {
     private static void changes(Markup page, LoadBalance balance) {
         page.element("h3", "Membership changes");
         new HtmlTable<>(balance.changes())
-                .name("Change", Change::name)
+                .name("Change", Change::label)
                 .count("Stored replicas", Change::replicas)
                 .count("Moved", Change::moved)
                 .number("Moved, %", change -> Format.percent(change.moved(), change.replicas()))

@@ -3,7 +3,6 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.series.BreakdownPlots;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.wording.ImpactReport;
-import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import java.util.List;
@@ -21,11 +20,6 @@ final class ImpactSection {
         } else if (!outages.isEmpty() || !report.harmed().isEmpty()) {
             frame.lead("impact", "Failed and slow requests");
         }
-        // A result from before 0.7.0 has no waits or facts, but a reason for each outage.
-        boolean hasReasons = result.impact().slowFrom() == 0;
-        for (Outage outage : hasReasons ? result.details().partialOutages() : List.<Outage>of()) {
-            frame.note("Degraded: " + RunWording.partial(outage) + reason(outage));
-        }
         for (Outage outage : outages) {
             Markup page = frame.markup().open("p", "class", "note").text("Unavailable for ");
             if (hasViewer) {
@@ -33,7 +27,7 @@ final class ImpactSection {
             } else {
                 page.text(report.describe(outage));
             }
-            page.text(hasReasons ? reason(outage) : ".").close();
+            page.text(".").close();
         }
         report.otherOutages().ifPresent(frame::note);
         BreakdownPlots.waits(result).ifPresent(plot -> frame.beside(plot.title(), plot, () -> waits(frame, report)));
@@ -48,10 +42,5 @@ final class ImpactSection {
             frame.markup().element("h3", row.title());
             frame.list(report.waits(row).stream());
         });
-    }
-
-    private static String reason(Outage outage) {
-        return (outage.reason().isEmpty() ? "" : ": " + outage.reason())
-                + (outage.end().isEmpty() ? "" : ". It ended " + outage.end()) + ".";
     }
 }

@@ -130,7 +130,7 @@ final class VerdictSection {
         RequestFigures requests = result.requests();
         if (result.hasLoad()) {
             page.tile(
-                    (requests.isComplete() ? "requests due" : "requests sent") + RunWording.measuredPeriod(result),
+                    "requests due" + RunWording.measuredPeriod(result),
                     Format.count(requests.counts().due()),
                     RequestFigures.describe(requests.counts()));
         }
@@ -150,8 +150,7 @@ final class VerdictSection {
         page.tile(
                 "p50 latency" + (all.f().equals(LatencyFigures.ALL) ? "" : " of " + all.f()),
                 result.impact().latency(all.f(), all.p50()).text(),
-                "p99 " + result.impact().latency(all.f(), all.p99()).text()
-                        + (result.requests().isComplete() ? "" : ", of successful requests"));
+                "p99 " + result.impact().latency(all.f(), all.p99()).text());
     }
 
     private static String nodes(RunResult result) {

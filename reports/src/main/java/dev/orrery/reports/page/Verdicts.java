@@ -29,7 +29,7 @@ public final class Verdicts {
     /** Returns the result of the run in one sentence. */
     static String headline(RunResult result) {
         if (!result.outcome().expected()) {
-            return result.reason() + ".";
+            return result.outcome().reason() + ".";
         }
         if (!result.outcome().expect().equals("pass")) {
             return result.outcome().expect() + " failed, as the scenario expects.";

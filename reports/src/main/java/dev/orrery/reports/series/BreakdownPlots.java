@@ -10,14 +10,12 @@ import dev.orrery.reports.wording.ImpactRow;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.WaitShare;
-import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.latency.Wait;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /** The charts of where the time of a run's operations goes. */
 public final class BreakdownPlots {
@@ -33,12 +31,8 @@ public final class BreakdownPlots {
         if (bars.isEmpty()) {
             return Optional.empty();
         }
-        // Each part has the same colour in every report. The parts of older results come last.
-        List<String> all = Stream.concat(
-                        Stream.of(LatencyPart.values()).map(LatencyPart::label),
-                        LatencyBreakdown.descriptions().keySet().stream())
-                .distinct()
-                .toList();
+        // Each part has the same colour in every report.
+        List<String> all = List.copyOf(LatencyBreakdown.descriptions().keySet());
         List<Hue> hues = List.of(Hue.values());
         List<BarPlot.Group> parts = parts(result).stream()
                 .map(part -> BarPlot.Group.of(

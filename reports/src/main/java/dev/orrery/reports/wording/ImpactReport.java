@@ -102,7 +102,7 @@ public final class ImpactReport {
             cells.put("requests", "no effect");
         }
         List<Harm> harms = row.requests().missed() + row.slow() == 0 ? List.of() : row.harms();
-        if (impact.slowFrom() > 0) {
+        if (impact.periods().stream().anyMatch(period -> period.harm() != null)) {
             cells.put("slow", row.slow() == 0 ? "-" : Format.count(row.slow()));
             cells.put(
                     "first",
@@ -124,9 +124,7 @@ public final class ImpactReport {
             cells.put(impact.heading("p99"), text(row.longest(ImpactPeriod::p99)));
         }
         cells.put("outage", text(row.longest(ImpactPeriod::outage)));
-        if (impact.slowFrom() == 0 && result.lock() == null) {
-            cells.put("recovered after", text(row.longest(ImpactPeriod::recoveredAfter)));
-        }
+
         return cells;
     }
 
@@ -145,7 +143,8 @@ public final class ImpactReport {
     /** Returns the lines that define the columns of the table, as far as its rows need them. */
     public List<String> legend() {
         List<String> lines = new ArrayList<>();
-        if (rows.stream().anyMatch(row -> row.requests().missed() + row.slow() > 0) && impact.slowFrom() > 0) {
+        if (rows.stream()
+                .anyMatch(row -> !row.harms().isEmpty() && row.requests().missed() + row.slow() > 0)) {
             // A contender for a lock is meant to wait once it has asked.
             lines.add("not ok: no success in time. slow: waited " + Durations.brief(impact.slowFrom()) + " or more"
                     + (impact.operation().equals(LatencyFigures.ALL) ? "" : " before it asked for the lock")

@@ -51,7 +51,7 @@ public final class RunCaveats {
     }
 
     private static Optional<String> ofUnknownOutcomes(String name, RequestCounts counts) {
-        boolean toleratesUnknown = Metric.measureOf(name)
+        boolean toleratesUnknown = Metric.kindOf(name)
                 .filter(measure -> measure == MetricKind.FAILED || measure.isLatency())
                 .isPresent();
         return toleratesUnknown && 100 * counts.unknown() > counts.decided()

@@ -31,8 +31,9 @@ final class FailureText {
     /** Describes the failed checks; if none failed, those that could not decide. */
     private static String of(RunResult result) {
         StringJoiner text = new StringJoiner("\n");
-        text.add(result.reason());
+        text.add(result.outcome().reason());
         violations(result).forEach(text::add);
+        result.details().overlaps().forEach(overlap -> text.add("  " + overlap.label() + ": " + overlap.description()));
         result.notices().stream()
                 .filter(notice -> !text.toString().contains(notice))
                 .forEach(notice -> text.add("  note: " + notice));

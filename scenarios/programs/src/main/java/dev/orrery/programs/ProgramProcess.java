@@ -5,7 +5,6 @@ import dev.orrery.programs.rewrite.ProgramLoader;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.StatePanel;
@@ -77,7 +76,7 @@ final class ProgramProcess implements Server {
         if (!isStopping) {
             exited.accept(status);
         }
-        host.exit(RESTART_NANOS, ProcessExit.reason(status, program.isExitingByDesign, lastLines()));
+        host.exit(RESTART_NANOS, status, program.isExitingByDesign, lastLines());
     }
 
     /** Looks at a line that the program prints. */

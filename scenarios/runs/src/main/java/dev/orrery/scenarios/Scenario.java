@@ -33,6 +33,7 @@ import java.util.function.Consumer;
  * @param thresholds the limits for measured values, such as latencies
  * @param expectedFailure the check that must fail, for a known bug; empty if all checks must pass
  * @param hunt whether each run uses a random variation of this scenario, derived from its seed
+ * @param defaults the rules of the release that stored the scenario
  */
 public record Scenario(
         String name,
@@ -52,7 +53,8 @@ public record Scenario(
         List<String> goals,
         List<Threshold> thresholds,
         Optional<String> expectedFailure,
-        boolean hunt) {
+        boolean hunt,
+        ReleaseDefaults defaults) {
 
     /** The maximum duration of a run: 30 days of virtual time, in nanoseconds. */
     public static final long MAX_DURATION = 30L * 24 * 3_600_000_000_000L;
@@ -143,6 +145,11 @@ public record Scenario(
         return with(copy -> copy.system = other);
     }
 
+    /** Returns this scenario with the rules of another release. */
+    public Scenario withDefaults(ReleaseDefaults other) {
+        return with(copy -> copy.defaults = other);
+    }
+
     private Scenario with(Consumer<Copy> change) {
         Copy copy = new Copy();
         change.accept(copy);
@@ -164,7 +171,8 @@ public record Scenario(
                 copy.goals,
                 copy.thresholds,
                 copy.expectedFailure,
-                copy.hunt);
+                copy.hunt,
+                copy.defaults);
     }
 
     /** A mutable copy of the components that can be replaced. */
@@ -185,5 +193,6 @@ public record Scenario(
         List<Threshold> thresholds = thresholds();
         Optional<String> expectedFailure = expectedFailure();
         boolean hunt = hunt();
+        ReleaseDefaults defaults = defaults();
     }
 }

@@ -49,7 +49,7 @@ public final class MutantResults {
     public String document() {
         Map<String, Object> document = new LinkedHashMap<>();
         document.put("format", "orrery-mutants");
-        document.put("v", 1);
+        document.put("v", 2);
         document.put("correct", correct);
         document.put("mutants", rows);
         return JsonText.of(document);

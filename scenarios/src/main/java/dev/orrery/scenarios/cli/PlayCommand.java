@@ -10,7 +10,6 @@ import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.source.InputFile;
@@ -146,7 +145,7 @@ final class PlayCommand extends Subcommand {
         if (seed != null || !Files.exists(plan)) {
             return ScenarioWriter.write(run.subject().scenario().withSeed(run.seed()));
         }
-        return InputFile.read(plan) + ReleaseDefaults.comments(run.subject().text());
+        return InputFile.read(plan) + run.subject().scenario().defaults().comment();
     }
 
     private void requirePlayable(Subject subject) {

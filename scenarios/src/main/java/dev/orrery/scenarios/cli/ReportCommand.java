@@ -155,8 +155,7 @@ final class ReportCommand extends Subcommand {
         List<Threshold> limits = limits();
         LogReport report;
         try (LogFile file = new LogFile(words.get(0), options, output)) {
-            // These history formats are also the released names for logs in CSV, JSON and EDN.
-            report = (format == null || format.matches("events-csv|elle-json|jepsen-edn")) && file.isLog()
+            report = format == null && file.isLog()
                     ? reportLogs(file, options, limits, output)
                     : reportHistory(file.pipedContent(), options.timeUnit(), limits);
         }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ComparisonState {
     private static final Document<Saved> DOCUMENT = new Document<>(
             "orrery-comparison-part",
-            1,
+            2,
             keys -> new Saved(
                     keys.key("version", Saved::version, Codec.TEXT.as(text -> text, ComparisonState::current)),
                     keys.key("seeds", Saved::seeds, Codec.TEXT),

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.source;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StudySpec;
@@ -16,7 +17,6 @@ import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.ProjectDirectory;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.language.keys.Catalog;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.corpus.Corpus;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.sim.Progress;
 import java.io.IOException;
@@ -210,7 +211,7 @@ final class ServicesTest extends ServiceRuns {
                 "verify: 'true'",
                 "{kill: {node: own, moment: mid-broadcast, restart-after: 1s}, at: 1s}");
 
-        assertEquals(List.of(), result().plan().warnings());
+        assertEquals(List.of(), result().plan().warnings(FaultWarning.Topic.FAULT));
     }
 
     @Test

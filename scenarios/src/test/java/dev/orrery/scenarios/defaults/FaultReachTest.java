@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.keys.FaultKeys;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
@@ -71,7 +72,11 @@ final class FaultReachTest {
         List<String> wrong = new ArrayList<>();
         for (String plan : plans) {
             NodeViews views = NodeViews.of(DefaultsTest.valid(text + plan), 1);
-            boolean isReported = !views.run().result().plan().warnings().isEmpty();
+            boolean isReported = !views.run()
+                    .result()
+                    .plan()
+                    .warnings(FaultWarning.Topic.FAULT)
+                    .isEmpty();
             assertEquals(isReported, views.run().effectiveFaults().isEmpty(), "seed 1, " + plan);
             // A server that nothing talks to still sees its own start.
             boolean isIgnoredNewcomer = isReported && plan.contains("add-node");

@@ -3,8 +3,8 @@ package dev.orrery.scenarios.defaults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.FaultWarning;

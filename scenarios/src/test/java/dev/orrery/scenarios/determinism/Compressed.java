@@ -51,7 +51,8 @@ final class Compressed {
                 scenario.goals(),
                 scenario.thresholds(),
                 scenario.expectedFailure(),
-                scenario.hunt());
+                scenario.hunt(),
+                scenario.defaults());
     }
 
     /** Shortens the period of a scheduled job too, or the job would never run. */

@@ -87,7 +87,9 @@ final class LoadBalanceTest {
                         new Server("light", 1, true, 250_000_000, 40, 100, 100),
                         new Server("heavy", 3, true, 750_000_000, 60, 330, 300),
                         new Server("brief", 1, false, 0, 0, 9, 3)),
-                List.of(new LoadBalance.Change("+a", 200, 50, 40), new LoadBalance.Change("-b", 100, 10, 10)));
+                List.of(
+                        new LoadBalance.Change("+a", 200, 50, 40, false),
+                        new LoadBalance.Change("-b", 100, 10, 10, false)));
         assertEquals(
                 new BigDecimal("1.00"),
                 balance.peak(Load.OWNERSHIP).orElseThrow().ratio());

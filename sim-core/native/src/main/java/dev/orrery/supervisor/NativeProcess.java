@@ -4,7 +4,6 @@ import dev.orrery.sim.fault.ConnectionReset;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.node.Reply;
 import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.Timer;
@@ -320,8 +319,7 @@ public final class NativeProcess implements Server {
         // A stop may outlast its fault, and the program must then restart whatever its status.
         boolean restarts =
                 isStopping || policy == Service.Restart.ALWAYS || (status != 0 && policy != Service.Restart.NO);
-        host.exit(
-                restarts ? RESTART_NANOS : Long.MAX_VALUE, ProcessExit.reason(status, isByDesign, console.lastLines()));
+        host.exit(restarts ? RESTART_NANOS : Long.MAX_VALUE, status, isByDesign, console.lastLines());
     }
 
     @Override

@@ -26,9 +26,6 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
     /** The request ratio of a server is mostly chance if it ran for less than this fraction of the requests: 1 in 10. */
     private static final int MIN_PRESENCE = 10;
 
-    /** The suffix of the last change's name if its new owners have not received all data. */
-    public static final String INCOMPLETE = " (incomplete)";
-
     /** The stored replicas per server below which chance alone makes them differ by more than 10%. */
     private static final int MIN_REPLICAS = 100;
 
@@ -68,8 +65,14 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
      * @param replicas the number of replicas of the keys that were stored at that time
      * @param moved the number of those replicas that moved to a new owner
      * @param minimum the number of replicas that a perfectly balanced placement would move
+     * @param isIncomplete whether the new owners had not received all data by the end of the run
      */
-    public record Change(String name, long replicas, long moved, long minimum) {}
+    public record Change(String name, long replicas, long moved, long minimum, boolean isIncomplete) {
+        /** Returns the name for summaries and reports, which says if the change is incomplete. */
+        public String label() {
+            return isIncomplete ? name + " (incomplete)" : name;
+        }
+    }
 
     /** The most loaded server, and its load divided by its fair share. */
     public record Peak(String server, BigDecimal ratio) {}
@@ -132,14 +135,9 @@ public record LoadBalance(String item, List<Server> servers, List<Change> change
                 .max(Comparator.comparing(Peak::ratio));
     }
 
-    /** Returns the name of a change, marked for {@link #caveat} if it is incomplete. */
-    public static String changeName(String name, boolean isIncomplete) {
-        return isIncomplete ? name + INCOMPLETE : name;
-    }
-
     /** Returns a warning if a transfer is incomplete, if the busiest server was often absent, or if too few keys are stored for a meaningful ratio. */
     public Optional<String> caveat() {
-        if (changes.stream().anyMatch(change -> change.name().endsWith(INCOMPLETE))) {
+        if (changes.stream().anyMatch(Change::isIncomplete)) {
             return Optional.of("a transfer did not finish, so the ratios and the movement include " + item
                     + " that their new owners lack");
         }

@@ -116,11 +116,10 @@ public interface Host {
     }
 
     /**
-     * Terminates this process as {@link #exit(long)} does, with a reason that reports use to explain outages.
-     *
-     * @param reason a clause such as {@code with status 1}
+     * Terminates a hosted program as {@link #exit(long)} does, and records the other arguments as a {@code ProcessExit}.
      */
-    default void exit(long restartNanos, String reason) {
+    @API(status = API.Status.INTERNAL)
+    default void exit(long restartNanos, int status, boolean isByDesign, String lastLines) {
         exit(restartNanos);
     }
 

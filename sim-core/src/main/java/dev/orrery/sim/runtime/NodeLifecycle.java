@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Boots, stops, crashes, pauses and resumes nodes. */
@@ -151,13 +152,17 @@ public final class NodeLifecycle {
         touch("stop", node);
     }
 
-    /** Ends a process by its own wish, and boots the node again after a delay unless it is taken down or booted before. */
-    void exit(Node node, long restartNanos, String reason) {
+    /**
+     * Ends a process by its own wish, and boots the node again after a delay unless it is taken down or booted before.
+     *
+     * @param program returns the record of an exit at a time; null if the process is no hosted program
+     */
+    void exit(Node node, long restartNanos, LongFunction<@Nullable ProcessExit> program) {
+        ProcessExit exit = program.apply(loop.now());
+        if (exit != null && !(node.isStopping && CLEAN_STOPS.contains(exit.status()))) {
+            exits.add(exit);
+        }
         if (node.isStopping) {
-            ProcessExit exit = new ProcessExit(node.id, loop.now(), reason);
-            if (!CLEAN_STOPS.contains(exit.status())) {
-                exits.add(exit);
-            }
             boolean restarts = node.restartsAfterStop;
             node.stopDisk();
             end(node, "stop", /* isMachineUp= */ true);
@@ -166,9 +171,7 @@ public final class NodeLifecycle {
                 return;
             }
         } else {
-            if (!reason.isEmpty()) {
-                exits.add(new ProcessExit(node.id, loop.now(), reason));
-            }
+
             end(node, "exit", /* isMachineUp= */ true);
             node.crashDisk(CrashPolicy.KEEP);
             touch("exit", node);
@@ -195,7 +198,7 @@ public final class NodeLifecycle {
         return node.hasFinished;
     }
 
-    /** Returns the processes that ended themselves and gave a reason, in the order of time. */
+    /** Returns the exits of hosted programs, in the order of time. */
     public List<ProcessExit> exits() {
         return List.copyOf(exits);
     }

@@ -44,16 +44,15 @@ public sealed interface Load {
      * @param stages stages in order, at least one; the rate of the last stage applies until the end
      * @param inPairs whether constant arrivals come two at a time, so that clients contend even at a low rate
      * @param isShared whether any idle client takes the next arrival, so that an arrival is delayed only if all clients are busy
+     * @param isElastic whether further clients send the requests of busy clients
      */
-    record Open(int clients, Arrival arrival, List<Stage> stages, boolean inPairs, boolean isShared) implements Load {
+    record Open(int clients, Arrival arrival, List<Stage> stages, boolean inPairs, boolean isShared, boolean isElastic)
+            implements Load {
         /** The maximum time between two operations, in nanoseconds: more than 100 years. */
         private static final long MAX_GAP = Long.MAX_VALUE / 2;
 
-        /** The bit of {@code clients} that marks an elastic load. A further component would break the record patterns of users. */
-        private static final int ELASTIC = 1 << 30;
-
         public Open {
-            requireClients(clients > ELASTIC && clients <= ELASTIC + MAX_CLIENTS ? clients - ELASTIC : clients);
+            requireClients(clients);
             stages = List.copyOf(stages);
             if (stages.isEmpty()) {
                 throw new IllegalArgumentException("an open loop needs at least one stage");
@@ -62,32 +61,22 @@ public sealed interface Load {
 
         /** Creates an open loop whose operations arrive one at a time. */
         public Open(int clients, Arrival arrival, List<Stage> stages) {
-            this(clients, arrival, stages, false, false);
-        }
-
-        @Override
-        public int clients() {
-            return clients & ~ELASTIC;
-        }
-
-        @Override
-        public boolean isElastic() {
-            return clients > ELASTIC;
+            this(clients, arrival, stages, false, false, false);
         }
 
         /** Returns this load as an elastic load that starts with the same clients. */
         public Open elastic() {
-            return withClients(clients | ELASTIC);
+            return new Open(clients, arrival, stages, inPairs, isShared, true);
         }
 
         /** Returns this load with the same total rate and a fixed number of clients. */
         public Open withClients(int other) {
-            return new Open(other, arrival, stages, inPairs, isShared);
+            return new Open(other, arrival, stages, inPairs, isShared, false);
         }
 
         /** Returns this load with other stages. */
         public Open withStages(List<Stage> other) {
-            return new Open(clients, arrival, other, inPairs, isShared);
+            return new Open(clients, arrival, other, inPairs, isShared, isElastic);
         }
 
         /** Returns whether all stages have ended at a time, in nanoseconds since the beginning. */

@@ -68,7 +68,11 @@ public final class BlockBalance {
         long gained =
                 replicas * joined.size() / Math.max(1, after.view().members().size());
         return new LoadBalance.Change(
-                String.join(" ", names), replicas, moved, Math.max(Math.min(lost, moved), gained));
+                String.join(" ", names),
+                replicas,
+                moved,
+                Math.max(Math.min(lost, moved), gained),
+                /* isIncomplete= */ false);
     }
 
     private Set<BlockId> blocks() {

@@ -190,7 +190,7 @@ public final class BalanceReport {
     public String json() {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         json.put("format", "orrery-balance");
-        json.put("v", 1);
+        json.put("v", 2);
         json.put("orrery", Version.current().toString());
         json.put("algorithm", analysis.input.algorithm().toString());
         json.put("description", analysis.input.description());
@@ -205,9 +205,7 @@ public final class BalanceReport {
         json.put("balance", balance);
         json.put("skew", skew());
         json.put("hotKeys", tables.hotKeys().json());
-        List<Map<String, @Nullable Object>> changes = changes();
-        json.put("moved", changes.isEmpty() ? null : changes.get(0));
-        json.put("changes", changes);
+        json.put("changes", changes());
         json.put("failures", tables.failures().json());
         json.put("unprotected", tables.unprotected().json());
         json.put("algorithms", tables.algorithms().json());

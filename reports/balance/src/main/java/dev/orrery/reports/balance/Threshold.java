@@ -49,10 +49,12 @@ public record Threshold(String metric, double limit, boolean isStrict) {
                 text.replace(" ", "").replaceFirst("^(?=\\d)", REQUESTS + "=").replaceFirst("\\b=", "<=");
         return ThresholdParser.option(full, Threshold::measure)
                 .filter(parsed ->
-                        parsed.isUpperLimit() && measure(parsed.name()).isPresent())
+                        parsed.isUpperLimit() && measure(parsed.metric().name()).isPresent())
                 .map(parsed -> new Threshold(
-                        text.strip().matches("\\d.*") ? UNNAMED : shortName(parsed.name()),
-                        parsed.limit().doubleValue() / (parsed.kind() == MetricKind.MOVED_KEYS ? 100 : 1),
+                        text.strip().matches("\\d.*")
+                                ? UNNAMED
+                                : shortName(parsed.metric().name()),
+                        parsed.limit().doubleValue() / (parsed.metric().kind() == MetricKind.MOVED_KEYS ? 100 : 1),
                         !parsed.holds(parsed.limit())))
                 .filter(parsed -> parsed.metric.equals(MOVED) || parsed.limit >= 1)
                 .orElseThrow(() -> new IllegalArgumentException(

@@ -39,11 +39,6 @@ public final class Format {
         return BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP).toPlainString() + "s";
     }
 
-    /** Formats a virtual time for an exported diagram, whose released format has a narrow space before the unit. */
-    public static String exportedTime(long nanos) {
-        return time(nanos).replace("s", "\u202Fs");
-    }
-
     /** Formats a number with at most three decimals. */
     public static String number(double value) {
         if (!Double.isFinite(value)) {

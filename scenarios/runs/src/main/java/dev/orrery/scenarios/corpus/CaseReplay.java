@@ -118,7 +118,8 @@ public record CaseReplay(
         }
         List<String> reasons = new ArrayList<>(run.result().plan().neverFired());
         if (run.result().outcome().verdict() != Verdict.PASS) {
-            reasons.add("the saved run is inconclusive: " + run.result().reason());
+            reasons.add(
+                    "the saved run is inconclusive: " + run.result().outcome().reason());
             run.result().checks().stream()
                     .filter(check -> check.verdict() == Verdict.INCONCLUSIVE)
                     .limit(1)

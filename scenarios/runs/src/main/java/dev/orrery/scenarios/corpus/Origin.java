@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.corpus;
 
+import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.shrink.FailureRate;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the original scenario
  * @param seed the seed with which it failed
  * @param isCurrent false if only the case's scenario was edited after it was saved. The edit may be the fix, which the original lacks
- * @param rate how often its other seeds failed when the case was saved; null in a case from before 0.5.0
+ * @param rate how often its other seeds failed when the case was saved; null if the case does not say
  */
 record Origin(
         String text, Seed seed, boolean isCurrent, @Nullable FailureRate rate) {
@@ -41,7 +41,7 @@ record Origin(
         boolean isEditedToo = heading.group(3) != null && !heading.group(3).equals(hash(text));
         Matcher rate = RATE.matcher(savedCase);
         return Optional.of(new Origin(
-                text + ReleaseDefaults.comments(savedCase),
+                text + ReleaseDefaults.in(savedCase).comment(),
                 Seed.parse(heading.group(1)),
                 isEditedToo || heading.group(2).equals(hash(savedCase)),
                 rate.find()

@@ -4,8 +4,6 @@ import dev.orrery.sim.trace.Trace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Summarizes a run in a few lines: faults, crashes, role changes, and operations with their results. Messages, timers,
@@ -13,7 +11,6 @@ import java.util.regex.Pattern;
  */
 public final class Story {
     private static final String END = "no further event";
-    private static final Pattern EARLIER_INVOCATION = Pattern.compile("(\\S+ \\S+) asks for (.*?)(?:, null)?");
 
     private Story() {}
 
@@ -38,15 +35,6 @@ public final class Story {
             case STATE -> trace.isRole(event);
             default -> false;
         };
-    }
-
-    /** Returns a line of a saved story in the words of this version. Those about operations were others in the first releases. */
-    static String inPresentWords(String line) {
-        Matcher earlier = EARLIER_INVOCATION.matcher(line);
-        return earlier.matches()
-                ? earlier.group(1) + " invokes " + earlier.group(2)
-                : line.replaceFirst("^(\\S+ \\S+) is told of its ", "$1 completes its ")
-                        .replaceFirst("^(\\S+ \\S+) does not know of its ", "$1 does not know the result of its ");
     }
 
     /**

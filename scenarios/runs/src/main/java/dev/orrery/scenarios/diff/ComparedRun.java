@@ -23,7 +23,7 @@ import java.util.Map;
  * The parts of a run that are compared.
  *
  * @param checks the verdict and the message of each check and threshold, by its name
- * @param verdicts the checks without their messages. A check that was not exercised has passed, as before 0.3.0
+ * @param verdicts the checks without their messages. A check that was not exercised has passed
  * @param faults the description of each executed fault, by its id
  * @param latency the latency of each kind of operation, by its name
  * @param events the traced events

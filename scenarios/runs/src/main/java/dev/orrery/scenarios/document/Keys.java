@@ -31,13 +31,6 @@ public abstract sealed class Keys<T> {
     /** Names a key that every document has. */
     public abstract <V> V key(String name, Function<T, V> part, Codec<V> codec);
 
-    /**
-     * Names a key that documents of earlier versions lack.
-     *
-     * @param missing the value in such documents
-     */
-    public abstract <V> V key(String name, Function<T, V> part, Codec<V> codec, V missing);
-
     /** Names a key whose value may be {@code null}. */
     public abstract <V> @Nullable V nullable(String name, Function<T, @Nullable V> part, Codec<V> codec);
 
@@ -78,11 +71,6 @@ public abstract sealed class Keys<T> {
             json.writeName(name);
             codec.write(value, json);
             return value;
-        }
-
-        @Override
-        public <V> V key(String name, Function<T, V> part, Codec<V> codec, V missing) {
-            return key(name, part, codec);
         }
 
         @Override
@@ -136,11 +124,6 @@ public abstract sealed class Keys<T> {
                 }
                 return codec.read(values.get(name));
             });
-        }
-
-        @Override
-        public <V> V key(String name, Function<T, V> part, Codec<V> codec, V missing) {
-            return values.containsKey(name) ? key(name, part, codec) : missing;
         }
 
         @Override

@@ -89,7 +89,8 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
             return Optional.of(missedThresholds(subject, run, signature.get(), missed(subject, result)));
         }
         return halfOfTheWorst(result, run.origin())
-                .map(limit -> missedThresholds(subject, run, new Signature(limit.name(), ""), List.of(limit)))
+                .map(limit -> missedThresholds(
+                        subject, run, new Signature(limit.metric().name(), ""), List.of(limit)))
                 .or(() -> refusals(run, subject.scenario().system().provider().errors()));
     }
 
@@ -97,7 +98,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
         return subject.scenario().thresholds().stream()
                 .filter(limit -> result.thresholds().stream()
                         .anyMatch(each -> each.verdict() == Verdict.FAIL
-                                && each.name().equals(limit.label())
+                                && each.name().equals(limit.metric().label())
                                 && each.limit().equals(limit.bound())))
                 .toList();
     }
@@ -116,7 +117,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
             Subject subject, FinishedRun run, FinishedRun whole, Signature signature, CheckVerdict verdict) {
         RunResult result = run.result();
         RunVariations variations =
-                new RunVariations(subject, signature.check(), result.source().seed(), progress);
+                new RunVariations(signature.check(), result.source().seed(), progress);
         boolean hasProgramFailed = LogExcerpt.explains(result);
         Scenario executed = hasProgramFailed ? run.executedScenario() : extended(run.executedScenario(), result);
         Ablation ablation = variations.within(
@@ -170,7 +171,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
         List<Threshold> missed =
                 limits.stream().map(limit -> duringTheOutage(limit, run)).toList();
         RunVariations variations = new RunVariations(
-                subject, missed.get(0).label(), result.source().seed(), progress);
+                missed.get(0).metric().label(), result.source().seed(), progress);
         int faults = result.plan().steps().size();
         boolean quick =
                 faults < 2 || faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
@@ -227,15 +228,15 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
 
     /** Restricts a limit on outages to the outage that is explained. Otherwise, another long outage would hide its cause. */
     private static Threshold duringTheOutage(Threshold limit, FinishedRun run) {
-        Outage outage = limit.kind() == MetricKind.UNAVAILABLE
+        Outage outage = limit.metric().kind() == MetricKind.UNAVAILABLE
                 ? ThresholdEvidence.of(limit, run, null).outage()
                 : null;
         if (outage == null || !limit.isUpperLimit() || limit.holds(BigDecimal.valueOf(outage.length()))) {
             return limit;
         }
         return limit.during(
-                Math.max(limit.part().from(), (outage.from() - run.origin()) / MILLI * MILLI),
-                Math.min(limit.part().until(), ((outage.to() - run.origin()) / MILLI + 1) * MILLI));
+                Math.max(limit.metric().part().from(), (outage.from() - run.origin()) / MILLI * MILLI),
+                Math.min(limit.metric().part().until(), ((outage.to() - run.origin()) / MILLI + 1) * MILLI));
     }
 
     /** Returns a limit of half the longest outage at its time, unless that outage is partial, or else of half the error rate if requests failed during a fault. */

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.explain;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs variations of a failed run, and compares their failures with the original one. */
 final class RunVariations {
     private final String check;
-    private final String defaults;
+
     private final Seed seed;
     private final Progress progress;
     private final List<String> skipped = new ArrayList<>();
@@ -32,8 +31,8 @@ final class RunVariations {
      * @param check the check or threshold that the original run failed
      * @param progress receives the number of runs, and may cancel them
      */
-    RunVariations(Subject original, String check, Seed seed, Progress progress) {
-        defaults = ReleaseDefaults.comments(original.text());
+    RunVariations(String check, Seed seed, Progress progress) {
+
         this.check = check;
         this.seed = seed;
         this.progress = progress;
@@ -71,7 +70,7 @@ final class RunVariations {
         if (!progress.isCancelled()) {
             Progress ofRun = (done, total) -> progress.report(runs, Integer.MAX_VALUE);
             FinishedRun run = NodeOutput.muted(() -> Runs.run(
-                    Subject.of(scenario, defaults),
+                    Subject.of(scenario, ""),
                     scenario.seed().orElse(seed),
                     options.progress(ofRun.cancelledWhen(progress::isCancelled))));
             if (!run.result().outcome().interrupted()) {

@@ -108,7 +108,7 @@ public record SuspectLines(List<Suspect> best, int failing, int passing, String 
             Class<?> source,
             Function<ClassLoader, Catalog> catalog,
             Progress progress) {
-        RunVariations variations = new RunVariations(subject, check, seed, progress);
+        RunVariations variations = new RunVariations(check, seed, progress);
         return of(variations.run(subject.scenario(), RunOptions.LEAN), source, catalog, variations);
     }
 

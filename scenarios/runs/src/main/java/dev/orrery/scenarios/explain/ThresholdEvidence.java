@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.explain;
 
-import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Outage;
@@ -28,21 +27,22 @@ final class ThresholdEvidence {
 
     /** Returns the waits that explain a missed threshold, in the zone and the period that it covers. */
     static SlowOperations of(Threshold threshold, FinishedRun run, @Nullable Ablation ablation) {
-        Threshold.Part part = threshold.part();
+        Threshold.Part part = threshold.metric().part();
         RequestLedger ledger = run.measured()
                 .metrics(new NoteRecorder())
-                .requests(Metric.of(threshold))
+                .requests(threshold.metric())
                 .ledger();
         List<Request> requests = worst(threshold, ledger, run, ablation);
         List<Outage> outages = part.zone().isEmpty()
                 ? run.result().outages()
                 : ZoneOutages.in(run.result(), part.zone()).toList();
         Optional<Outage> cause;
-        if (threshold.kind() == MetricKind.UNAVAILABLE || requests.isEmpty()) {
+        if (threshold.metric().kind() == MetricKind.UNAVAILABLE || requests.isEmpty()) {
             cause = outages.stream()
                     .filter(outage -> overlap(outage, ledger) > 0)
                     .max(Comparator.comparingLong(outage -> overlap(outage, ledger)));
-        } else if (threshold.kind().isShare() || threshold.kind().isLatency()) {
+        } else if (threshold.metric().kind().isShare()
+                || threshold.metric().kind().isLatency()) {
             RunDetails details = run.result().details();
             List<Request> offending = offending(threshold, ledger);
             List<Outage> partial = details.partialOutages().stream()
@@ -57,7 +57,7 @@ final class ThresholdEvidence {
         } else {
             cause = mainCause(outages, requests);
         }
-        return cause.filter(outage -> threshold.f().equals(Threshold.ALL_OPERATIONS))
+        return cause.filter(outage -> threshold.metric().f().equals(Threshold.ALL_OPERATIONS))
                 .map(outage -> SlowOperations.during(outage, run))
                 .orElseGet(() -> SlowOperations.ofAll(
                         run, operation -> requests.stream().anyMatch(request -> request.index() == operation.index())));
@@ -69,7 +69,7 @@ final class ThresholdEvidence {
 
     /** Returns the requests that count against a limit: the missed requests, or those that were slower than a latency may be. */
     private static List<Request> offending(Threshold threshold, RequestLedger ledger) {
-        return ledger.only(request -> threshold.kind().isLatency()
+        return ledger.only(request -> threshold.metric().kind().isLatency()
                         ? !threshold.holds(BigDecimal.valueOf(request.latency()))
                         : request.missed())
                 .due();
@@ -98,9 +98,11 @@ final class ThresholdEvidence {
             Threshold threshold, RequestLedger ledger, FinishedRun run, @Nullable Ablation ablation) {
 
         // The requests above a percentile can have another cause.
-        long slowest = threshold.kind() == MetricKind.PERCENTILE
+        long slowest = threshold.metric().kind() == MetricKind.PERCENTILE
                 ? threshold
-                        .statistic(LatencyDistribution.of(MetricValues.timed(ledger, threshold.f())))
+                        .metric()
+                        .statistic(LatencyDistribution.of(
+                                MetricValues.timed(ledger, threshold.metric().f())))
                         .orElseThrow()
                         .longValue()
                 : Long.MAX_VALUE;
@@ -108,14 +110,15 @@ final class ThresholdEvidence {
                 .filter(fault -> ablation != null && ablation.implicates(fault.id()))
                 .toList();
         Comparator<Request> order = Comparator.comparing(
-                        (Request request) -> threshold.kind().isShare() && request.missed())
+                        (Request request) -> threshold.metric().kind().isShare() && request.missed())
                 .thenComparing(request -> necessary.stream()
                         .anyMatch(fault -> fault.at() <= request.endedAt() && fault.activeUntil() >= request.dueAt()))
                 .thenComparingLong(Request::latency);
         return ledger.due().stream()
                 .filter(request -> request.wasSent()
                         && request.latency() <= slowest
-                        && List.of(Threshold.ALL_OPERATIONS, request.name()).contains(threshold.f()))
+                        && List.of(Threshold.ALL_OPERATIONS, request.name())
+                                .contains(threshold.metric().f()))
                 .sorted(order.reversed())
                 .limit(SlowOperations.MAX_OPERATIONS)
                 .toList();

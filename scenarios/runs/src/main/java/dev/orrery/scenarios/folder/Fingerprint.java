@@ -57,13 +57,13 @@ public record Fingerprint(String version, String sha256, Map<String, String> fil
         return new Fingerprint(version, sha256, files);
     }
 
-    /** Describes the fields in a JSON document. Versions before 0.6.0 recorded no files. */
+    /** Describes the fields in a JSON document. */
     public static Fingerprint keys(Keys<Fingerprint> keys) {
         String sha256 = keys.key("sha256", Fingerprint::sha256, Codec.TEXT);
         return new Fingerprint(
                 keys.key("version", Fingerprint::version, Codec.TEXT),
                 sha256,
-                keys.key("files", Fingerprint::files, Codec.map(Codec.TEXT), Map.of()));
+                keys.key("files", Fingerprint::files, Codec.map(Codec.TEXT)));
     }
 
     /** Describes how later inputs differ from these; empty if they are equal. */

@@ -31,7 +31,7 @@ public record CheckedHistory(
         List<CheckVerdict> results,
         long nanos) {
     private static final String FORMAT = "orrery-check";
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     /** Keeps a copy of the list. */
     public CheckedHistory {

@@ -35,7 +35,8 @@ public record HuntScope(List<String> set, List<String> fixed, List<String> skipp
         List<Check> kept = Variation.withoutDeadlines(scenario);
         List<String> skipped = new ArrayList<>();
         scenario.checks().stream().filter(check -> !kept.contains(check)).forEach(check -> skipped.add(check.name()));
-        scenario.thresholds().forEach(threshold -> skipped.add(threshold.label()));
+        scenario.thresholds()
+                .forEach(threshold -> skipped.add(threshold.metric().label()));
         return new HuntScope(set, fixed.stream().distinct().toList(), skipped);
     }
 }

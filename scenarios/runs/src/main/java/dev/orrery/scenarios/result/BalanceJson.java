@@ -33,7 +33,8 @@ final class BalanceJson {
             keys.key("name", Change::name, TEXT),
             keys.key("replicas", Change::replicas, NUMBER),
             keys.key("moved", Change::moved, NUMBER),
-            keys.key("minimum", Change::minimum, NUMBER)));
+            keys.key("minimum", Change::minimum, NUMBER),
+            keys.key("incomplete", Change::isIncomplete, FLAG)));
 
     static final Codec<BackendLoad> BACKEND = object(keys -> new BackendLoad(
             keys.key("name", BackendLoad::name, TEXT),

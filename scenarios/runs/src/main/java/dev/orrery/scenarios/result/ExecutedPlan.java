@@ -38,12 +38,6 @@ public record ExecutedPlan(
         return new ExecutedPlan(steps, yaml, neverFired, heldBack, faultWarnings);
     }
 
-    /** Returns the warnings about the faults of the scenario that never fired or had no effect. */
-    @Override
-    public List<FaultWarning> warnings() {
-        return warnings(FaultWarning.Topic.FAULT);
-    }
-
     /** Returns the warnings on a topic. */
     public List<FaultWarning> warnings(FaultWarning.Topic topic) {
         return warnings.stream().filter(warning -> warning.topic() == topic).toList();
@@ -65,7 +59,8 @@ public record ExecutedPlan(
     /** Returns the entries of {@link #neverFired} that no warning covers, such as a skipped occurrence of an otherwise effective fault. */
     public List<String> skipped() {
         return neverFired.stream()
-                .filter(missed -> warnings().stream().noneMatch(warning -> missed.endsWith(warning.reason())))
+                .filter(missed -> warnings(FaultWarning.Topic.FAULT).stream()
+                        .noneMatch(warning -> missed.endsWith(warning.reason())))
                 .toList();
     }
 

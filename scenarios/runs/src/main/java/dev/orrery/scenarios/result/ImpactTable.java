@@ -12,7 +12,7 @@ import java.util.Map;
  * @param periods the time without a fault, and then the stretches and the faults without effect, by start time; empty if the run has no requests
  * @param atLeastFrom by operation, the shortest latency in nanoseconds that a timeout or the end of the run cut short
  * @param openOutages the lengths in nanoseconds of the outages whose start or end no client saw
- * @param slowFrom the latency in nanoseconds from which a request is slow; 0 before 0.7.0
+ * @param slowFrom the latency in nanoseconds from which a request is slow
  * @param facts what the system and its nodes recorded, by start time; empty in a sweep
  */
 public record ImpactTable(

@@ -28,22 +28,6 @@ public record ZoneFigures(
         outages = List.copyOf(outages);
     }
 
-    /** Creates the results of a zone whose unsent requests are unknown. */
-    public ZoneFigures(
-            String zone,
-            int clients,
-            OperationCounts operations,
-            @Nullable LatencyFigures latency,
-            List<Outage> outages) {
-        this(
-                zone,
-                clients,
-                operations,
-                latency,
-                outages,
-                RequestFigures.ofSent(operations, latency == null ? List.of() : List.of(latency)));
-    }
-
     /** Returns the duration of the longest outage in nanoseconds; 0 if there was none. */
     public long longestOutage() {
         return outages.stream().mapToLong(Outage::length).max().orElse(0);

@@ -81,7 +81,7 @@ public final class NodeLog {
         for (RoleOverlap.Overlap overlap : overlaps) {
             if (overlap.misses(result.thresholds())) {
                 all.add(new Line(overlap.from(), ProgramOutput.ORRERY, "several nodes are " + overlap.role()));
-                all.add(new Line(overlap.to(), ProgramOutput.FAILED, overlap.notice()));
+                all.add(new Line(overlap.to(), ProgramOutput.FAILED, overlap.describe()));
             }
         }
         all.sort(Comparator.comparingLong(Line::at));

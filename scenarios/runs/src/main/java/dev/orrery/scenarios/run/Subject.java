@@ -3,7 +3,6 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.sim.check.Check;
@@ -41,7 +40,6 @@ public record Subject(Scenario scenario, String text, String sha256) {
                         scenario,
                         Overrides.in(text).and(overrides).comments()
                                 + InputNotes.comments(InputNotes.in(text))
-                                + ReleaseDefaults.comments(text)
                                 + ScenarioWriter.write(scenario));
     }
 
@@ -57,12 +55,7 @@ public record Subject(Scenario scenario, String text, String sha256) {
 
     /** Returns a changed scenario, whose text still names the values that were set. */
     public Subject with(Scenario other) {
-        return of(
-                other,
-                overrides().comments()
-                        + InputNotes.comments(inputs())
-                        + ReleaseDefaults.comments(text)
-                        + ScenarioWriter.write(other));
+        return of(other, overrides().comments() + InputNotes.comments(inputs()) + ScenarioWriter.write(other));
     }
 
     /** Returns the same scenario, and its text, with another scheduler. */

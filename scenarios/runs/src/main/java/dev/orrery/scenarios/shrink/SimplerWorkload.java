@@ -79,13 +79,13 @@ final class SimplerWorkload {
         Load.Stage last = open.stages().get(open.stages().size() - 1);
         long unlimited = Long.MAX_VALUE;
         return Stream.of(DEFAULT_RATE, last.rate())
-                .map(rate -> new Load.Open(
+                .<Load>map(rate -> new Load.Open(
                         open.clients(),
                         Load.Arrival.CONSTANT,
                         List.of(new Load.Stage(rate, unlimited)),
                         false,
-                        open.isShared()))
-                .<Load>map(plain -> open.isElastic() ? plain.elastic() : plain)
+                        open.isShared(),
+                        open.isElastic()))
                 .toList();
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
@@ -19,7 +20,7 @@ final class ConsensusRegressionTest {
 
     /** Asserts that a scenario passes, and that each of its faults has an effect. */
     private static void assertPasses(long seed, String scenario) throws IOException {
-        assertEquals(List.of(), passing(seed, scenario).plan().warnings(), "seed " + seed);
+        assertEquals(List.of(), passing(seed, scenario).plan().warnings(FaultWarning.Topic.FAULT), "seed " + seed);
     }
 
     private static RunResult passing(long seed, String scenario) throws IOException {

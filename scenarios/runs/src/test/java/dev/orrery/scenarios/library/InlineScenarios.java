@@ -22,6 +22,8 @@ final class InlineScenarios {
 
     static void assertPasses(long seed, String text) {
         RunResult result = run(seed, text);
-        assertTrue(result.outcome().expected(), () -> "seed " + seed + ": " + result.reason());
+        assertTrue(
+                result.outcome().expected(),
+                () -> "seed " + seed + ": " + result.outcome().reason());
     }
 }

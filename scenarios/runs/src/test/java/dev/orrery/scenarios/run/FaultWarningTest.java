@@ -132,7 +132,10 @@ final class FaultWarningTest {
     @CsvSource(delimiter = '|', textBlock = WITH_EFFECT)
     void faultWithAnEffectGivesNoWarning(String system, String faults) throws IOException {
         ExecutedPlan plan = run(system, faults, "");
-        assertTrue(!plan.steps().isEmpty() && plan.warnings().isEmpty(), plan::toString);
+        assertTrue(
+                !plan.steps().isEmpty()
+                        && plan.warnings(FaultWarning.Topic.FAULT).isEmpty(),
+                plan::toString);
     }
 
     @Test
@@ -177,14 +180,17 @@ final class FaultWarningTest {
     void repeatedFaultThatMissedOnceIsNotAWarning() throws IOException {
         ExecutedPlan plan =
                 run("raft", "{pause: {target: {role: leader}}, every: {period: 1s, first: 1ms}, for: 50ms}", "");
-        assertEquals(List.of(), plan.warnings());
+        assertEquals(List.of(), plan.warnings(FaultWarning.Topic.FAULT));
         assertEquals(List.of("pause at 1ms: no node matches one of role leader"), plan.skipped());
     }
 
     @Test
     void randomFaultsGiveNoWarning() throws IOException {
         ExecutedPlan plan = run("raft", "", "nemesis: {profile: clocks, swarm: false, intensity: 90%}");
-        assertTrue(!plan.steps().isEmpty() && plan.warnings().isEmpty(), plan::toString);
+        assertTrue(
+                !plan.steps().isEmpty()
+                        && plan.warnings(FaultWarning.Topic.FAULT).isEmpty(),
+                plan::toString);
     }
 
     @Test
@@ -192,7 +198,7 @@ final class FaultWarningTest {
         String idle = "{clock-jump: {by: 1h}, at: 1ms}, ".repeat(8);
         ExecutedPlan plan = run("raft", idle, "hunt: true");
         assertTrue(plan.steps().stream().anyMatch(step -> step.kind().equals("clock-jump")), plan::toString);
-        assertEquals(List.of(), plan.warnings());
+        assertEquals(List.of(), plan.warnings(FaultWarning.Topic.FAULT));
     }
 
     @Test
@@ -200,6 +206,6 @@ final class FaultWarningTest {
         String wipeAll = "{kill: {target: {mode: all}, disk: wipe, restart-after: 9ms}, at: 1s}";
         ExecutedPlan plan = run("raft", wipeAll + ", {pause: {}, at: 2.9s, for: 50ms}", "");
         assertEquals(1, plan.steps().size(), "the run stops before the pause");
-        assertEquals(List.of(), plan.warnings());
+        assertEquals(List.of(), plan.warnings(FaultWarning.Topic.FAULT));
     }
 }

@@ -26,10 +26,12 @@ import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,7 +72,7 @@ final class LatencyBreakdownTest {
         LatencyBreakdown p99 = result.breakdown().get(1);
         assertEquals(result.latency().get(0).max(), p99.total());
         Map<LatencyPart, Long> parts = new EnumMap<>(LatencyPart.class);
-        p99.largestFirst().forEach(part -> parts.put(part, p99.nanos(part)));
+        largestFirst(p99).forEach(part -> parts.put(part, p99.nanos(part)));
         return parts;
     }
 
@@ -164,7 +166,7 @@ final class LatencyBreakdownTest {
                 .breakdown()
                 .get(1);
         assertEquals(
-                List.of(RETRIES, LEADER_OR_LOCK, NETWORK), p99.largestFirst().subList(0, 3));
+                List.of(RETRIES, LEADER_OR_LOCK, NETWORK), largestFirst(p99).subList(0, 3));
     }
 
     @Test
@@ -235,7 +237,7 @@ final class LatencyBreakdownTest {
         LatencyBreakdown mean = run(bundled("transactions/contention"), RunOptions.DEFAULT.maxEvents(30_000))
                 .breakdown()
                 .get(2);
-        assertEquals(LEADER_OR_LOCK, mean.largestFirst().get(0));
+        assertEquals(LEADER_OR_LOCK, largestFirst(mean).get(0));
         assertTrue(100 * mean.nanos(UNATTRIBUTED) < mean.total(), mean::toString);
     }
 
@@ -261,7 +263,7 @@ final class LatencyBreakdownTest {
                 List.of(all.p50(), all.p99(), all.mean()),
                 result.breakdown().stream().map(LatencyBreakdown::total).toList());
         assertTrue(result.breakdown().stream()
-                .flatMap(each -> each.parts().stream())
+                .flatMap(each -> each.causes().values().stream())
                 .allMatch(nanos -> nanos >= 0));
         assertEquals(
                 run(bundled(name), RunOptions.LEAN.maxEvents(30_000)).extent().digest(),
@@ -276,5 +278,12 @@ final class LatencyBreakdownTest {
 
     private static void assertQueued(LatencyBreakdown p99) {
         assertEquals(p99.nanos(LatencyPart.CLIENT_QUEUE), p99.causes().get(LatencyPart.CLIENT_QUEUE.label()));
+    }
+
+    private static List<LatencyPart> largestFirst(LatencyBreakdown breakdown) {
+        return Stream.of(LatencyPart.values())
+                .filter(part -> breakdown.nanos(part) > 0)
+                .sorted(Comparator.comparingLong(breakdown::nanos).reversed())
+                .toList();
     }
 }

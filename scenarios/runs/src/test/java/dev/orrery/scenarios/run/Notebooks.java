@@ -2,6 +2,7 @@ package dev.orrery.scenarios.run;
 
 import com.example.notebook.NotebookSystem;
 import dev.orrery.scenarios.ClockSpec;
+import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.Threshold;
@@ -89,7 +90,8 @@ public final class Notebooks {
                 goals,
                 thresholds,
                 expectedFailure,
-                false);
+                false,
+                ReleaseDefaults.CURRENT);
         return Subject.of(scenario, "name: notebook\n");
     }
 }

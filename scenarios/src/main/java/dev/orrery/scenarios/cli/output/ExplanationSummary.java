@@ -164,7 +164,7 @@ public final class ExplanationSummary {
     private void addEvidence(SlowOperations slow) {
         LoadBalance balance = explanation.result().balance();
         if (balance != null
-                && Metric.measureOf(explanation.signature().check())
+                && Metric.kindOf(explanation.signature().check())
                         .filter(MetricKind::isBalance)
                         .isPresent()) {
             addHeading("Most loaded servers");

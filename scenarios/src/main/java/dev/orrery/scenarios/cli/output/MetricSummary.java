@@ -196,7 +196,7 @@ final class MetricSummary {
                     balance.movedPercent() + "% of " + balance.item()
                             + (balance.changes().size() == 1
                                     ? " in the membership change "
-                                            + balance.changes().get(0).name()
+                                            + balance.changes().get(0).label()
                                     : ", summed over "
                                             + Format.count(balance.changes().size(), "membership change"))
                             + "; a balanced placement would move " + balance.minimumPercent() + "%");

@@ -78,9 +78,9 @@ final class RunSummary {
                     : symbols.expectedFailure(outcome.expect() + " failed");
         }
         if (outcome.verdict() == Verdict.INCONCLUSIVE) {
-            return symbols.uncertain("INCONCLUSIVE") + "  " + result.reason();
+            return symbols.uncertain("INCONCLUSIVE") + "  " + result.outcome().reason();
         }
-        return symbols.failure("FAILED") + "  " + result.reason();
+        return symbols.failure("FAILED") + "  " + result.outcome().reason();
     }
 
     /** Returns the rate of a lock's default load, which the scenario does not state; otherwise an empty string. */

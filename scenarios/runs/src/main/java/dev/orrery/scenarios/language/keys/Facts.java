@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.language.keys;
 
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.form.Fact;
 import dev.orrery.scenarios.study.StudyProvider;
 import dev.orrery.sim.cpu.CpuConfig;
@@ -14,9 +13,6 @@ import java.util.Collection;
 final class Facts {
     /** The systems, workloads and checks that the scenario may name. */
     static final Fact<Catalog> CATALOG = new Fact<>("catalog");
-
-    /** The defaults of the release that stored the text. */
-    static final Fact<ReleaseDefaults> DEFAULTS = new Fact<>("defaults");
 
     /** The system that runs on the servers. */
     static final Fact<SystemProvider> SYSTEM = new Fact<>("system");

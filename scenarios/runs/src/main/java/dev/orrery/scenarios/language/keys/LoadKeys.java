@@ -2,7 +2,6 @@ package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.language.ProblemCode;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Form;
@@ -227,15 +226,14 @@ final class LoadKeys {
                                 values.has(RATE) ? values.get(RATE) : defaultRate(exclusiveNanos), WITHOUT_END))
                         : stages,
                 spacing.inPairs(),
-                values.has(DISPATCH) ? values.get(DISPATCH) : isSharedByDefault(workload, spacing));
+                values.has(DISPATCH) ? values.get(DISPATCH) : isSharedByDefault(workload, spacing),
+                /* isElastic= */ false);
     }
 
     /** Makes the load elastic, unless the scenario limits its clients in some way. */
-    static WorkloadSpec withDefaultClients(WorkloadSpec workload, Values values, Scope scope) {
-        boolean isFixed = values.has(CLIENTS)
-                || workload.zones().total() > 0
-                || Boolean.FALSE.equals(values.find(DISPATCH))
-                || scope.known(Facts.DEFAULTS).orElse(null) == ReleaseDefaults.UNTIL_0_4;
+    static WorkloadSpec withDefaultClients(WorkloadSpec workload, Values values) {
+        boolean isFixed =
+                values.has(CLIENTS) || workload.zones().total() > 0 || Boolean.FALSE.equals(values.find(DISPATCH));
         return !isFixed && workload.canBeElastic() && workload.load() instanceof Load.Open open
                 ? workload.withLoad(open.elastic())
                 : workload;

@@ -1,16 +1,17 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StudySpec;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.Problems;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.SourceText;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.form.Scope;
+import dev.orrery.scenarios.migration.Migration;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -48,15 +49,13 @@ public final class ScenarioReader {
         Problems found = new Problems(name);
         Scope scope = new Scope(found);
         scope.provide(Facts.CATALOG, catalog);
-        scope.provide(
-                Facts.DEFAULTS,
-                ReleaseDefaults.in(String.join("\n", file.source().lines())));
+
         if (files != null) {
             scope.provide(Facts.FILES, files);
         }
         boolean isStudy = root.at(StudyKeys.STUDY) != null;
         StudySpec study = isStudy ? StudyKeys.SHAPE.read(root, scope) : null;
-        Scenario scenario = isStudy ? null : scenario(root, scope);
+        Scenario scenario = isStudy ? null : scenario(root, file.source(), scope);
 
         String stored = files == null
                 ? null
@@ -87,10 +86,12 @@ public final class ScenarioReader {
         return parse(name, stream.readNBytes(YamlReader.MAX_BYTES + 1), Overrides.NONE, Catalog.onClassPath(), null);
     }
 
-    private static @Nullable Scenario scenario(YamlNode root, Scope scope) {
-        return root instanceof YamlNode.Mapping mapping && mapping.find("services") != null
-                ? ServiceScenarioKeys.read(mapping, scope)
-                : ScenarioKeys.SHAPE.read(new ProfileMerge(scope).applyTo(root), scope);
+    private static @Nullable Scenario scenario(YamlNode root, SourceText source, Scope scope) {
+        ReleaseDefaults defaults = ReleaseDefaults.in(String.join("\n", source.lines()));
+        Scenario scenario = root.at("services") != null
+                ? ServiceScenarioKeys.read((YamlNode.Mapping) Migration.scenario(root, defaults), scope)
+                : ScenarioKeys.SHAPE.read(Migration.scenario(new ProfileMerge(scope).applyTo(root), defaults), scope);
+        return scenario == null ? null : scenario.withDefaults(defaults);
     }
 
     /** Returns the problems of the YAML and of its keys, each at its place in the file or in an override. */

@@ -42,7 +42,7 @@ public final class ScenarioWriter {
                 yaml.append(key).append(": ").append(value).append('\n');
             }
         });
-        return yaml.toString();
+        return yaml.append(scenario.defaults().comment()).toString();
     }
 
     /** Writes the planned faults as the key {@code faults}; empty if there are none. */

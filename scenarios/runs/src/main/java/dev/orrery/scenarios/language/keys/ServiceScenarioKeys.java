@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.ServiceSystem.TestSpec;
@@ -183,7 +184,8 @@ final class ServiceScenarioKeys {
                 List.of(),
                 values.get(ScenarioKeys.THRESHOLDS),
                 Optional.of(values.get(EXPECT)).filter(check -> !check.equals(RunOutcome.PASS)),
-                false);
+                false,
+                ReleaseDefaults.CURRENT);
     }
 
     /** Returns the services that can start, each after its dependencies. */
@@ -307,10 +309,10 @@ final class ServiceScenarioKeys {
             scope.problem(ProblemCode.EXPECT_NO_CHECK, values.at(EXPECT), "'" + expected + "'" + fix);
         }
         Objects.requireNonNullElse(values.find(ScenarioKeys.THRESHOLDS), List.<Threshold>of()).stream()
-                .filter(threshold -> threshold.kind().needsRequests())
+                .filter(threshold -> threshold.metric().kind().needsRequests())
                 .forEach(threshold -> scope.problem(
                         ProblemCode.NEEDS_ANOTHER_KEY,
                         values.at(ScenarioKeys.THRESHOLDS),
-                        "'" + threshold.name() + "'" + fix));
+                        "'" + threshold.metric().name() + "'" + fix));
     }
 }

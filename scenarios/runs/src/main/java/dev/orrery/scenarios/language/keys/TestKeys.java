@@ -4,7 +4,6 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem.TestSpec;
 import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.language.ProblemCode;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.language.form.Alias;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.Scope;
@@ -105,11 +104,7 @@ final class TestKeys {
                     values.get(TIMEOUT),
                     values.find(HISTORY),
                     values.find(MODEL),
-                    Objects.requireNonNullElse(
-                            values.find(ALL_SIDES),
-                            scope.known(Facts.DEFAULTS)
-                                    .orElse(ReleaseDefaults.CURRENT)
-                                    .isAfter(ReleaseDefaults.UNTIL_0_5))));
+                    Objects.requireNonNullElse(values.find(ALL_SIDES), true)));
 
     private TestKeys() {}
 

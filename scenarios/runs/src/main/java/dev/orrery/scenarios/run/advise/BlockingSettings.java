@@ -86,7 +86,7 @@ final class BlockingSettings {
             return false;
         }
         try {
-            Rerun.Result run = NodeOutput.muted(() -> rerun.run(changed, setup.defaults(), MAX_EVENTS));
+            Rerun.Result run = NodeOutput.muted(() -> rerun.run(changed, MAX_EVENTS));
             return run.result().requests().counts().ok() > 0;
         } catch (RuntimeException | LinkageError rejected) {
             // A custom system may reject the change, which must not cost the original run its result.

@@ -29,7 +29,7 @@ final class FaultWarnings {
         Simulation simulation = setup.simulation();
         List<FaultWarning> warnings = new ArrayList<>();
         for (IneffectiveFault fault : faults.ineffective(isComplete)) {
-            warnings.add(new FaultWarning(
+            warnings.add(FaultWarning.ofFault(
                     "faults." + fault.index(), describe(fault.planned()), fault.fired(), fault.reason()));
         }
         if (isComplete && scenario.faults().nemesis() != null) {
@@ -42,7 +42,7 @@ final class FaultWarnings {
             // The unsent deliveries have the order of the scenario.
             for (int i = 0, next = 0; i < all.size() && next < unsent.size(); i++) {
                 if (all.get(i).equals(unsent.get(next))) {
-                    warnings.add(new FaultWarning(
+                    warnings.add(FaultWarning.ofFault(
                             "network.deliveries." + i,
                             "delivery",
                             false,
@@ -63,7 +63,7 @@ final class FaultWarnings {
         for (Step step : steps) {
             String reason = reasons.get(step.id());
             if (reason != null) {
-                idle.add(new FaultWarning(step.id(), step.kind(), true, reason));
+                idle.add(FaultWarning.ofStep(step.id(), step.kind(), reason));
             }
         }
         return idle;
@@ -82,7 +82,7 @@ final class FaultWarnings {
                         + "raise 'duration' or 'nemesis.intensity'"
                 : "the first was " + random.get(0).planned().fault().kind() + ", and "
                         + reasons.get(random.get(0).id());
-        return Optional.of(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", !random.isEmpty(), reason));
+        return Optional.of(FaultWarning.ofFault(FaultWarning.NO_FAULT, "the random faults", !random.isEmpty(), reason));
     }
 
     private static String describe(PlannedFault planned) {

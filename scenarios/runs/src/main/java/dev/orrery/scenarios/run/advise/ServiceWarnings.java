@@ -24,12 +24,12 @@ final class ServiceWarnings {
                 FaultWarnings.of(setup, !setup.faults().core().isEmpty());
         if (untested != null) {
             warnings.removeIf(general -> general.key().equals(FaultWarning.NO_FAULT));
-            warnings.add(new FaultWarning(FaultWarning.NO_FAULT, "the random faults", true, untested));
+            warnings.add(FaultWarning.ofFault(FaultWarning.NO_FAULT, "the random faults", true, untested));
         }
         boolean missesFaults = scenario.faults().nemesis() != null
                 || setup.faults().executed().stream().anyMatch(fault -> fault.at() >= run.ranUntil());
         if (run.isComplete() && verdicts.endedEarly() && missesFaults) {
-            warnings.add(new FaultWarning(FaultWarning.SHORT_TEST, "the test", true, verdicts.earlyEnd()));
+            warnings.add(FaultWarning.ofFault(FaultWarning.SHORT_TEST, "the test", true, verdicts.earlyEnd()));
         }
         ServiceSystem.of(scenario).orElseThrow().services().values().stream()
                 .flatMap(service -> service.roles().entrySet().stream())

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run.advise;
 
-import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.OwnMetrics;
 import dev.orrery.scenarios.Scenario;
@@ -127,21 +126,21 @@ final class SettingWarnings {
                 .filter(request -> request.dueAt() < servedAt)
                 .mapToLong(Request::endedAt)
                 .reduce(servedAt, Math::max);
-        boolean isStartup = missed.kind().needsRequests()
+        boolean isStartup = missed.metric().kind().needsRequests()
                 && measured.played().setup().scenario().system().electsLeader()
-                && servedAt > run.from(Metric.of(missed))
-                && servedAt < run.until(Metric.of(missed))
+                && servedAt > run.from(missed.metric())
+                && servedAt < run.until(missed.metric())
                 && requests.faults().stream().allMatch(fault -> fault.at() > backlogUntil);
         if (!isStartup) {
             return Optional.empty();
         }
-        Threshold later = missed.during(servedAt, missed.part().until());
-        return run.measured(Metric.of(later))
+        Threshold later = missed.during(servedAt, missed.metric().part().until());
+        return run.measured(later.metric())
                 .filter(value ->
                         new ThresholdCheck(later, measured).result(value).verdict() == Verdict.PASS)
                 .map(value -> FaultWarning.ofSetting(
                         "warm-up",
-                        missed.label()
+                        missed.metric().label()
                                 + " missed its limit only because of requests before the first leader responded at "
                                 + Durations.brief(servedAt) + ": to exclude them, set a longer 'warm-up'"));
     }
@@ -207,48 +206,49 @@ final class SettingWarnings {
     }
 
     private static Optional<FaultWarning> hiddenMetric(Threshold limit, Simulation simulation) {
-        return Optional.of(Metric.of(limit))
-                .filter(metric -> metric.measure().isLatency() && metric.name().matches(OwnMetrics.NAME))
+        return Optional.of(limit.metric())
+                .filter(metric -> metric.kind().isLatency() && metric.name().matches(OwnMetrics.NAME))
                 .flatMap(new OwnMetrics(simulation.metrics(), simulation.now())::value)
                 .map(
                         own -> FaultWarning.ofSetting(
-                                "thresholds." + limit.name(),
-                                limit.name()
+                                "thresholds." + limit.metric().name(),
+                                limit.metric().name()
                                         + " limits the clients' latency, not your metric with the same name: rename your metric"));
     }
 
     private static Optional<FaultWarning> ignoredPart(Threshold limit) {
-        boolean ignoresAll =
-                limit.kind() == MetricKind.WRITES_LOST && !limit.part().equals(Threshold.Part.WHOLE);
-        boolean ignoresZone =
-                !limit.kind().needsRequests() && !limit.part().zone().isEmpty();
+        boolean ignoresAll = limit.metric().kind() == MetricKind.WRITES_LOST
+                && !limit.metric().part().equals(Threshold.Part.WHOLE);
+        boolean ignoresZone = !limit.metric().kind().needsRequests()
+                && !limit.metric().part().zone().isEmpty();
         String scope = ignoresAll ? "the whole run: remove 'from', 'until' and 'zone'" : "all zones: remove 'zone'";
         return ignoresAll || ignoresZone
                 ? Optional.of(FaultWarning.ofSetting(
-                        "thresholds." + limit.name(), limit.name() + " is measured for " + scope))
+                        "thresholds." + limit.metric().name(), limit.metric().name() + " is measured for " + scope))
                 : Optional.empty();
     }
 
     private static Optional<FaultWarning> pooledSteps(Scenario scenario, RequestLedger ledger) {
         String first = ledger.all().isEmpty() ? "" : ledger.all().get(0).name();
         return scenario.thresholds().stream()
-                .filter(limit -> limit.kind().isLatency()
-                        && limit.f().equals(Threshold.ALL_OPERATIONS)
+                .filter(limit -> limit.metric().kind().isLatency()
+                        && limit.metric().f().equals(Threshold.ALL_OPERATIONS)
                         && scenario.workload().mix().parts().containsKey(first)
                         && scenario.system().provider().lockStep(first) != null)
                 .findFirst()
                 .map(limit -> FaultWarning.ofSetting(
                         "thresholds",
-                        limit.name() + " pools all steps of the lock: to limit the wait for it, use " + first
+                        limit.metric().name() + " pools all steps of the lock: to limit the wait for it, use " + first
                                 + "-latency"));
     }
 
     private static Optional<FaultWarning> understatedOutage(Scenario scenario, MeasuredRequests requests) {
         boolean isUnderstated = scenario.workload().load() instanceof Load.Closed
                 && scenario.thresholds().stream()
-                        .filter(limit -> limit.kind().isShare()
-                                || (limit.kind().isLatency() && !limit.kind().isLongest()))
-                        .anyMatch(limit -> hasTroubleAfter(limit.part().from(), requests));
+                        .filter(limit -> limit.metric().kind().isShare()
+                                || (limit.metric().kind().isLatency()
+                                        && !limit.metric().kind().isLongest()))
+                        .anyMatch(limit -> hasTroubleAfter(limit.metric().part().from(), requests));
         return isUnderstated
                 ? Optional.of(
                         FaultWarning.ofSetting(

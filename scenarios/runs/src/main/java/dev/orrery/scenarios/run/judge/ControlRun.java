@@ -2,7 +2,6 @@ package dev.orrery.scenarios.run.judge;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.play.RunSetup;
@@ -77,7 +76,7 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun
                 && known.scenario().equals(control)) {
             return known;
         }
-        Rerun.Result run = rerun.run(control, ReleaseDefaults.CURRENT, Long.MAX_VALUE);
+        Rerun.Result run = rerun.run(control, Long.MAX_VALUE);
         known = new Known(control, run.result().checks(), run.exits());
         if (!run.result().outcome().interrupted()) {
             if (KNOWN.size() >= MAX_KNOWN) {

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.run.judge;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.node.ProcessExit;
 import java.util.List;
@@ -12,5 +11,5 @@ public interface Rerun {
     record Result(RunResult result, List<ProcessExit> exits) {}
 
     /** Runs a changed scenario without a report, and interrupts it after a number of events. */
-    Result run(Scenario changed, ReleaseDefaults defaults, long maxEvents);
+    Result run(Scenario changed, long maxEvents);
 }

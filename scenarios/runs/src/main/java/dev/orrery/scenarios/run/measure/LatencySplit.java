@@ -8,7 +8,9 @@ import dev.orrery.sim.request.Request;
 import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +87,15 @@ record LatencySplit(List<Request> succeeded, List<Request> sent, IntFunction<lon
                     .longValue();
         }
         nanos[largest] += total - Arrays.stream(nanos).sum();
+        Map<String, Long> causes = new LinkedHashMap<>();
+        for (LatencyPart part : PARTS) {
+            causes.put(part.label(), nanos[part.index()]);
+        }
         return new LatencyBreakdown(
                 statistic,
                 operations.size(),
-                Arrays.stream(nanos).boxed().toList(),
-                largest == QUEUE && !statistic.equals(LatencyBreakdown.MEAN) ? queuedBehind(operations.get(0)) : null);
+                largest == QUEUE && !statistic.equals(LatencyBreakdown.MEAN) ? queuedBehind(operations.get(0)) : null,
+                causes);
     }
 
     /** Returns the largest part of the request that kept a queued request's client busy the longest; null if there is none. */

@@ -40,7 +40,7 @@ public record MeasuredRun(
         ReportFigures figures = ReportFigures.of(played, requests);
         boolean needsBalance = setup.options().reports()
                 || setup.scenario().thresholds().stream()
-                        .anyMatch(limit -> limit.kind().isBalance());
+                        .anyMatch(limit -> limit.metric().kind().isBalance());
         LoadBalance balance = needsBalance ? setup.cluster().balance() : null;
         MetricValues metrics = new MetricValues(played, requests, setup.notes(), balance, lock);
         return new MeasuredRun(played, requests, lock, balance, metrics, figures);

@@ -24,7 +24,7 @@ public final class RoleOverlap implements Observer {
     /** The role of a client with a lock. */
     private static final List<String> HOLDER = List.of("holder");
 
-    /** The minimum length of an overlap that is worth a notice. A node that was replaced usually learns of it sooner. */
+    /** The minimum length of an overlap that is worth reporting. A node that was replaced usually learns of it sooner. */
     private static final long NOTICED_NANOS = 1_000_000_000;
 
     private final List<String> roles;
@@ -34,9 +34,6 @@ public final class RoleOverlap implements Observer {
 
     /** A period, in virtual nanoseconds, in which at least two of these nodes had the role at every moment. */
     public record Overlap(long from, long to, Set<NodeId> nodes, String role) {
-        public String notice() {
-            return describe((nodes.size() == 2 ? " both" : "") + RunResult.AT_ONCE + role);
-        }
 
         /** Describes the overlap. If a check has shown that the leaders' terms differ, it is harmless. */
         public RunDetails.Overlap detail(boolean termsDiffer, List<ExecutedFault> faults) {
@@ -47,7 +44,7 @@ public final class RoleOverlap implements Observer {
                     .filter(node -> paused(node, faults) > 0)
                     .map(node -> "; " + node + " was paused for " + Durations.brief(paused(node, faults)) + " of it")
                     .collect(Collectors.joining());
-            return new RunDetails.Overlap(role, describe(" overlapped") + pauses, reassurance);
+            return new RunDetails.Overlap(role, describe() + pauses, reassurance);
         }
 
         /** A paused node cannot step down, so this part of the overlap is no defect of its own. */
@@ -72,9 +69,10 @@ public final class RoleOverlap implements Observer {
                             each.verdict() == Verdict.FAIL && each.name().startsWith(metric.word()));
         }
 
-        private String describe(String verb) {
-            return (nodes.size() == 2 ? "" : "at least two of ") + OperationText.list(List.copyOf(nodes)) + verb
-                    + " for " + Durations.brief(to - from) + ", starting at " + Durations.brief(from);
+        /** Returns the nodes and the time, as a clause. */
+        public String describe() {
+            return (nodes.size() == 2 ? "" : "at least two of ") + OperationText.list(List.copyOf(nodes))
+                    + " overlapped for " + Durations.brief(to - from) + ", starting at " + Durations.brief(from);
         }
 
         long within(long begin, long end) {

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.run.play;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
-import dev.orrery.scenarios.language.ReleaseDefaults;
 import dev.orrery.scenarios.run.observe.ExitReasons;
 import dev.orrery.scenarios.run.observe.FieldState;
 import dev.orrery.scenarios.run.observe.NoteRecorder;
@@ -45,7 +44,7 @@ public final class RunSetup {
     private final Scenario scenario;
     private final Seed seed;
     private final RunOptions options;
-    private final ReleaseDefaults defaults;
+
     private final Simulation simulation;
     private final Cluster cluster;
     private final IntFunction<long @Nullable []> latencyParts;
@@ -58,9 +57,9 @@ public final class RunSetup {
     private final OperationSteps operationSteps;
 
     /** Creates a simulation without nodes. */
-    RunSetup(Scenario scenario, Seed seed, RunOptions options, ReleaseDefaults defaults) {
+    RunSetup(Scenario scenario, Seed seed, RunOptions options) {
         this.scenario = scenario;
-        this.defaults = defaults;
+
         this.seed = seed;
         this.options = options;
         simulation = new Simulation(
@@ -126,17 +125,17 @@ public final class RunSetup {
 
     /** Starts faults whose times count from now. */
     void startFaults(FaultPlan plan) {
-        if (!defaults.isAfter(ReleaseDefaults.UNTIL_0_5)) {
+        if (!scenario.defaults().fitsFaultsToRun()) {
             faults.start(plan);
             return;
         }
         if (scenario.system().hasServices()) {
             faults.hostsPrograms();
         }
-        if (defaults == ReleaseDefaults.CURRENT && scenario.system().hasServices()) {
+        if (scenario.defaults().aimsFaults() && scenario.system().hasServices()) {
             faults.aimAtPrograms();
         }
-        if (defaults == ReleaseDefaults.CURRENT && scenario.system().hasErrorResponses()) {
+        if (scenario.defaults().aimsFaults() && scenario.system().hasErrorResponses()) {
             faults.hasErrorResponses();
         }
         // A correct system would miss a check's deadline during a long fault.
@@ -149,12 +148,12 @@ public final class RunSetup {
 
     /** Returns whether random network faults include a node that is not a server. */
     boolean takesPart(NodeId node) {
-        return defaults.isAfter(ReleaseDefaults.UNTIL_0_4) && cluster.takesPart(node);
+        return scenario.defaults().partitionsParticipants() && cluster.takesPart(node);
     }
 
     /** Returns each client's place in the order of requests; empty if the clients take turns by their numbers. */
     int[] clientPositions() {
-        return defaults.isAfter(ReleaseDefaults.UNTIL_0_5)
+        return scenario.defaults().interleavesZones()
                 ? scenario.workload().zones().interleaved()
                 : new int[0];
     }
@@ -229,10 +228,6 @@ public final class RunSetup {
 
     public RunOptions options() {
         return options;
-    }
-
-    public ReleaseDefaults defaults() {
-        return defaults;
     }
 
     public ProgramOutput log() {

@@ -22,7 +22,7 @@ final class ControlRunTest {
         Scenario scenario =
                 Objects.requireNonNull(ScenarioReader.read("x", text).scenario());
         List<Long> runs = new ArrayList<>();
-        Rerun counting = (changed, defaults, maxEvents) -> {
+        Rerun counting = (changed, maxEvents) -> {
             Seed seed = changed.seed().orElseThrow();
             runs.add(seed.value());
             return new Rerun.Result(

@@ -12,9 +12,8 @@ final class ExitReasonsTest {
     @Test
     void crashIsAnErrorOrARepeatedExitWhateverTheProgramPrinted() {
         NodeId node = new NodeId(0, "n1");
-        ProcessExit clean =
-                new ProcessExit(node, 1, ProcessExit.reason(0, false, "; child exited at 1s with status 1"));
-        ProcessExit error = new ProcessExit(node, 1, ProcessExit.reason(1, false, ""));
+        ProcessExit clean = new ProcessExit(node, 1, 0, false, "; child exited at 1s with status 1");
+        ProcessExit error = new ProcessExit(node, 1, 1, false, "");
         assertEquals(
                 List.of(false, true, true),
                 Stream.of(List.of(clean), List.of(error), List.of(clean, clean))

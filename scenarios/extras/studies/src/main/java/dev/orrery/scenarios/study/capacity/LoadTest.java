@@ -93,7 +93,8 @@ record LoadTest(Scenario scenario, Seed seed, long limit, int clients, long warm
     private FinishedRun run(List<Load.Stage> stages, int withClients, long duration) {
         WorkloadSpec workload = scenario.workload();
         boolean isShared = workload.load() instanceof Load.Open open && open.isShared();
-        Load load = new Load.Open(withClients, Load.Arrival.POISSON, stages, /* inPairs= */ false, isShared);
+        Load load = new Load.Open(
+                withClients, Load.Arrival.POISSON, stages, /* inPairs= */ false, isShared, /* isElastic= */ false);
         Scenario loaded = scenario.withWorkload(
                         workload.withLoad(load).withZones(workload.zones().withClients(withClients)))
                 .withDuration(duration);

@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.language;
+package dev.orrery.scenarios;
 
 import java.util.Collections;
 import java.util.List;
@@ -7,17 +7,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The defaults of the release that stored a scenario. This type exists only so that the runs and saved cases of old releases keep their
- * meaning. A comment marks such a scenario, so that its text means the same wherever it is copied.
+ * The rules by which a scenario generates its faults and its load. A stored run or case keeps the rules of its release, so that it still
+ * fails. No key can express them, so a comment in the scenario's text names the release.
  */
 public enum ReleaseDefaults {
-    /** In addition to the next release's defaults: five clients at any rate, and random partitions among servers only. */
+    /** The rules of 0.1.0 to 0.4.0. */
     UNTIL_0_4("0\\.[1-4]\\.", "0.4.0"),
-    /** Random faults last at most 6.4 s and may be idle, and a partition puts the test of services on the majority's side. Zones send their requests in bursts. */
+    /** The rules of 0.5.0. */
     UNTIL_0_5("0\\.5\\.", "0.5.0"),
-    /** A nemesis generates no resets and no error responses, and treats all services alike. */
+    /** The rules of 0.6.0. */
     UNTIL_0_6("0\\.6\\.", "0.6.0"),
-    /** The documented defaults. */
+    /** The documented rules. */
     CURRENT("", "");
 
     /** Matches the comment, or the header of a saved case. */
@@ -54,18 +54,28 @@ public enum ReleaseDefaults {
         return defaults == CURRENT ? text : text + "\n" + defaults.comment;
     }
 
-    /** Returns whether these are the defaults of a later release. */
-    public boolean isAfter(ReleaseDefaults other) {
-        return compareTo(other) > 0;
+    /** Returns whether random network faults include the clients and services that take part in the protocol. */
+    public boolean partitionsParticipants() {
+        return this != UNTIL_0_4;
+    }
+
+    /** Returns whether random faults grow with the run and suit programs. Otherwise, they last at most 6.4 s and may be idle. */
+    public boolean fitsFaultsToRun() {
+        return compareTo(UNTIL_0_5) > 0;
+    }
+
+    /** Returns whether the zones take turns to send requests. Otherwise, each zone sends in bursts. */
+    public boolean interleavesZones() {
+        return compareTo(UNTIL_0_5) > 0;
+    }
+
+    /** Returns whether a nemesis generates resets and error responses, and prefers the leader of services. */
+    public boolean aimsFaults() {
+        return this == CURRENT;
     }
 
     /** Returns the comment that marks a scenario with these defaults; empty for the current defaults. */
     public String comment() {
         return comment;
-    }
-
-    /** Returns the comment for a scenario that is derived from a text; empty if that text has the current defaults. */
-    public static String comments(String text) {
-        return in(text).comment;
     }
 }
