@@ -580,6 +580,11 @@
                     <containsregexp expression="^@API\(status = (API\.Status\.)?(STABLE|EXPERIMENTAL)"/>
                   </fileset>
                 </copy>
+                <!-- The tag hides the members that are marked as internal. -->
+                <replaceregexp match="\*/(\s*(@Override\s*)?@API\(status = (API\.Status\.)?INTERNAL)" replace="${line.separator}@hidden */\1"
+                               flags="g" encoding="UTF-8">
+                  <fileset dir="${api.sources}"/>
+                </replaceregexp>
                 <copy todir="${api.sources}">
                   <fileset dir="${project.build.sourceDirectory}" erroronmissingdir="false" includes="**/package-info.java">
                     <present targetdir="${api.sources}">

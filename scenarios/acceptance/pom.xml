@@ -89,33 +89,5 @@
         </dependency>
       </dependencies>
     </profile>
-
-    <!-- A release always checks the API of the libraries' jars, even with -DskipTests. -->
-    <profile>
-      <id>release</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>released-api</id>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <skipTests>false</skipTests>
-                  <groups>none()</groups>
-                  <failIfNoTests>true</failIfNoTests>
-                  <includes>
-                    <include>**/OfferedApiTest.class</include>
-                  </includes>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

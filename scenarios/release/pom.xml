@@ -167,7 +167,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <executions>
-          <!-- The application's tests of what earlier releases offered, on the jar of this one. -DskipTests does not skip them. -->
+          <!-- The application's tests of stored files and documented names, on the jar of this one. -DskipTests does not skip them. -->
           <execution>
             <id>promises</id>
             <phase>generate-test-sources</phase>

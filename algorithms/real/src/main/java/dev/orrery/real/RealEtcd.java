@@ -9,6 +9,7 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.NativeSystem;
@@ -79,7 +80,7 @@ public final class RealEtcd extends RealStore {
         Deployment.Programs programs = EtcdServers.programs(deployment);
         boolean isSerializable = options.get(READS).equals(SERIALIZABLE);
         WriteAudit audit = options.get(WriteAudit.OPTION) ? new WriteAudit() : null;
-        return new Cluster() {
+        final class EtcdCluster implements Cluster, ClusterHooks {
             @Override
             public Process server(Host host) {
                 return programs.start(host);
@@ -125,7 +126,8 @@ public final class RealEtcd extends RealStore {
             public List<Binary> binaries() {
                 return programs.binaries();
             }
-        };
+        }
+        return new EtcdCluster();
     }
 
     private static String method(Invocation invocation) {

@@ -10,6 +10,7 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Completion;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.NativeSystem;
@@ -99,7 +100,7 @@ public final class RealRedis extends RealStore {
         Deployment.Programs programs = redis.programs();
         SlotMonitor monitor = options.get(TOPOLOGY).equals(RedisServers.CLUSTER) ? new SlotMonitor(servers) : null;
         WriteAudit audit = options.get(WriteAudit.OPTION) ? new WriteAudit() : null;
-        return new Cluster() {
+        final class RedisCluster implements Cluster, ClusterHooks {
             @Override
             public Process server(Host host) {
                 return programs.start(host);
@@ -147,7 +148,8 @@ public final class RealRedis extends RealStore {
             public List<Binary> binaries() {
                 return programs.binaries();
             }
-        };
+        }
+        return new RedisCluster();
     }
 
     private static String command(Invocation invocation) {

@@ -4,21 +4,21 @@ import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.algorithms.statemachine.SessionClient;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
-import dev.orrery.sim.check.RecordedFacts;
-import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** The servers, services and clients of one run. */
-final class CopyCluster implements Cluster {
+final class CopyCluster implements Cluster, ClusterHooks {
     private final List<NodeId> servers;
     private final Deciders deciders;
     private final CopyOptions options;
@@ -86,7 +86,7 @@ final class CopyCluster implements Cluster {
     }
 
     @Override
-    public StallReason stallReason() {
-        return new RecordedFacts(conditions::facts);
+    public List<Fact> facts() {
+        return conditions.facts();
     }
 }

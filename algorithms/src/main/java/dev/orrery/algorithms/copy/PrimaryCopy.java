@@ -8,6 +8,7 @@ import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The system {@code primary-copy}: a primary with copies that may lag. */
-public final class PrimaryCopy implements SystemProvider {
+public final class PrimaryCopy implements SystemProvider, SystemHooks {
     private static final Option<String> FAILOVER = Option.choice(
             "failover",
             Deciders.VOTE,
@@ -217,7 +218,7 @@ public final class PrimaryCopy implements SystemProvider {
     /** Excludes fast clocks and early timers, because fencing is a lease: the primary must stop before the others replace it. */
     @Override
     public boolean tolerates(String fault, Options options) {
-        return SystemProvider.super.tolerates(fault, options)
+        return SystemHooks.super.tolerates(fault, options)
                 && !List.of("clock-drift", "timeout").contains(fault);
     }
 

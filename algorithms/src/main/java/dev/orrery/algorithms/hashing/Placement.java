@@ -3,7 +3,6 @@ package dev.orrery.algorithms.hashing;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import com.dynatrace.hash4j.hashing.Hashing;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -38,21 +37,6 @@ public interface Placement {
             owners[i] = locate(hashes[i]);
         }
         return owners;
-    }
-
-    /** Returns the keys that have a different owner in {@code next}, in the order given. */
-    default List<KeyMove> moves(Placement next, long... hashes) {
-        int[] before = locateAll(hashes);
-        int[] after = next.locateAll(hashes);
-        List<KeyMove> moves = new ArrayList<>();
-        for (int key = 0; key < hashes.length; key++) {
-            Member from = members().get(before[key]);
-            Member to = next.members().get(after[key]);
-            if (!from.name().equals(to.name())) {
-                moves.add(new KeyMove(key, from, to));
-            }
-        }
-        return moves;
     }
 
     /** Returns the lookup table for display, or an empty list if the algorithm has no table. */

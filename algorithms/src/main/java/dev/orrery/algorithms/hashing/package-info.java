@@ -11,7 +11,6 @@
  * long hash = ring.hash("user:42".getBytes(UTF_8));
  * List<Member> preferenceList = ring.replicas(hash, 3);
  * Ring next = ring.with(ring.members().join(new Member("d", 2, "east")));
- * List<Handover> moves = ring.diff(next, 3);
  * }</pre>
  *
  * <p>Always get a hash from the placement's own {@code hash} method, because the algorithms use different hash functions. To choose the

@@ -6,8 +6,9 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
+import dev.orrery.sim.system.SystemHooks.DriverFeature;
 import dev.orrery.sim.system.SystemProvider;
-import dev.orrery.sim.system.SystemProvider.DriverFeature;
 import dev.orrery.sim.workload.shared.Requests;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The system {@code load-balancer}: proxies in front of stateless servers. */
-public final class LoadBalancer implements SystemProvider {
+public final class LoadBalancer implements SystemProvider, SystemHooks {
     @Override
     public String name() {
         return "load-balancer";

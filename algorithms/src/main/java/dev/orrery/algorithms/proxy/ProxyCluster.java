@@ -3,6 +3,7 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
@@ -14,6 +15,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -24,7 +26,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The proxies, backends and clients of one run. */
-final class ProxyCluster implements Cluster {
+final class ProxyCluster implements Cluster, ClusterHooks {
     private final Pool pool;
     private final List<NodeId> proxies = new ArrayList<>();
     private final Options options;
@@ -71,10 +73,13 @@ final class ProxyCluster implements Cluster {
 
     @Override
     public StallReason stallReason() {
-        return new RecordedFacts(
-                pool.exclusions::facts,
-                (from, to) -> RecordedFacts.sentences(
-                        Stream.of(true, false).flatMap(isConnected -> waitsInVain(from, to, isConnected))));
+        return (from, to) -> RecordedFacts.sentences(
+                Stream.of(true, false).flatMap(isConnected -> waitsInVain(from, to, isConnected)));
+    }
+
+    @Override
+    public List<Fact> facts() {
+        return pool.exclusions.facts();
     }
 
     /** Describes the servers that the proxy kept trying although they could not respond, if there were any. */

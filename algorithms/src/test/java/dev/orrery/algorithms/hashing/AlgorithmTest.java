@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -101,8 +102,8 @@ final class AlgorithmTest {
         Members nine = members(9);
         for (Algorithm algorithm : LAST_ONLY) {
             Placement before = algorithm.place(nine);
-            List<KeyMove> moves = before.with(nine.join(new Member("m10"))).moves(before, hashes(0, 2000));
-            assertEquals(200, moves.size(), 40, algorithm.toString());
+            Placement after = before.with(nine.join(new Member("m10")));
+            assertEquals(200, movedKeys(before, after, hashes(0, 2000)), 40, algorithm.toString());
         }
     }
 
@@ -110,7 +111,7 @@ final class AlgorithmTest {
     void fourthNodeMovesThreeOfFourKeysWithModulo() {
         Placement before = Algorithm.MODULO.place(members(3));
         Placement after = before.with(before.members().join(new Member("m3")));
-        assertEquals(1500, before.moves(after, hashes(0, 2000)).size(), 60);
+        assertEquals(1500, movedKeys(before, after, hashes(0, 2000)), 60);
     }
 
     @Test
@@ -262,8 +263,7 @@ final class AlgorithmTest {
             Collections.reverse(reversed);
             Placement one = algorithm.place(members);
             Placement other = algorithm.place(Members.of(0, reversed));
-            assertEquals(
-                    ORDERED.contains(algorithm), !one.moves(other, hashes(1)).isEmpty(), algorithm.toString());
+            assertEquals(ORDERED.contains(algorithm), movedKeys(one, other, hashes(1)) > 0, algorithm.toString());
         }
     }
 
@@ -302,5 +302,12 @@ final class AlgorithmTest {
             hashes[i] = random.next();
         }
         return hashes;
+    }
+
+    private static long movedKeys(Placement before, Placement after, long[] hashes) {
+        return LongStream.of(hashes)
+                .filter(hash ->
+                        !before.owner(hash).name().equals(after.owner(hash).name()))
+                .count();
     }
 }

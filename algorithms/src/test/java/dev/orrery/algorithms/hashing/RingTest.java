@@ -75,34 +75,14 @@ final class RingTest {
             Members members = new RandomMembers(seed).some(12);
             Ring before = Ring.of(members, 10);
             Ring after = before.with(members.join(new Member("joiner", 2)));
-            for (Handover handover : before.diff(after, 1)) {
-                assertEquals("joiner", handover.after().get(0).name(), "seed " + seed);
-            }
-        }
-    }
-
-    @Test
-    void differenceCoversExactlyTheChangedKeys() {
-        for (long seed = 0; seed < SEEDS; seed++) {
-            RandomMembers changes = new RandomMembers(seed);
-            Ring before = Ring.of(changes.some(8), 5);
-            Ring after = before.with(changes.change(before.members()));
-            int replicas = 1 + (int) (seed % 4);
-            List<Handover> difference = before.diff(after, replicas);
             RandomStream random = new RandomStream(seed);
             for (int i = 0; i < 100; i++) {
                 long hash = random.next();
-                List<Member> had = before.replicas(hash, replicas);
-                List<Member> has = after.replicas(hash, replicas);
-                List<Handover> about = difference.stream()
-                        .filter(handover -> handover.arc().contains(hash))
-                        .toList();
-                String message = "seed " + seed + ", hash " + hash;
-                assertEquals(Handover.sameNames(had, has) ? 0 : 1, about.size(), message);
-                for (Handover handover : about) {
-                    assertEquals(had, handover.before(), message);
-                    assertEquals(has, handover.after(), message);
-                }
+                String owner = after.owner(hash).name();
+                assertTrue(
+                        owner.equals("joiner")
+                                || owner.equals(before.owner(hash).name()),
+                        "seed " + seed);
             }
         }
     }
@@ -168,7 +148,6 @@ final class RingTest {
         assertEquals("only", ring.owner(Long.MIN_VALUE).name());
         assertEquals(List.of(new Member("only")), ring.replicas(-1, 3));
         assertArrayEquals(new double[] {1}, ring.shares());
-        assertEquals(List.of(), ring.diff(ring, 2));
     }
 
     @Test

@@ -15,8 +15,10 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SetupException;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import java.util.Arrays;
@@ -126,7 +128,7 @@ public final class ScriptedTrial {
     }
 
     /** The system whose only cluster is the script. */
-    private final class Provider implements SystemProvider, Cluster, Script {
+    private final class Provider implements SystemProvider, SystemHooks, Cluster, ClusterHooks, Script {
         @Override
         public String name() {
             return SYSTEM;

@@ -5,13 +5,15 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** The workload that a test gives as a function. */
-record TrialWorkload(Function<WorkloadConfig, Workload> factory, List<Check> checks) implements WorkloadProvider {
+record TrialWorkload(Function<WorkloadConfig, Workload> factory, List<Check> checks)
+        implements WorkloadProvider, WorkloadHooks {
     /** The maximum number of steps in the search for a legal order. */
     static final long MAX_STEPS = 2_000_000;
 

@@ -11,6 +11,7 @@ import dev.orrery.sim.service.ServiceHost;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.SetupException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The programs of one run of a {@link ServiceSystem}. */
-public final class ServiceCluster implements Cluster {
+public final class ServiceCluster implements Cluster, ClusterHooks {
     private static final Pattern SQL_COMMENT = Pattern.compile("(?s)--[^\r\n]*|/\\*.*?\\*/");
 
     private final Map<String, ServiceHost.Launcher> launchers = new LinkedHashMap<>();

@@ -7,6 +7,7 @@ import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Linux;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SetupException;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.Iterator;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param levels the checks of the test's history; empty for the default of its model
  */
 public record ServiceSystem(String directory, Map<String, Service> services, TestSpec test, List<String> levels)
-        implements SystemProvider {
+        implements SystemProvider, SystemHooks {
     /** The name of this system in results. */
     public static final String NAME = "services";
 

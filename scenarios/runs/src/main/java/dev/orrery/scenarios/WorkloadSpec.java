@@ -10,6 +10,7 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.PlannedOperation;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
 
@@ -49,6 +50,11 @@ public record WorkloadSpec(
                     .elastic();
         }
         zones = zones.first(load.clients());
+    }
+
+    /** Returns the provider's internal extensions. */
+    public WorkloadHooks hooks() {
+        return WorkloadHooks.of(provider);
     }
 
     /** Returns this workload with only its initial clients. */

@@ -156,7 +156,7 @@ public record Situation(String name, String faults, int load, long peak, List<St
         if (name.contains(ZONE) && zone.isEmpty()) {
             return "the servers have no zones";
         } else if ((faults.contains(LOCK_SERVICE) || faults.contains(REPLICAS))
-                && !system.provider()
+                && !system.hooks()
                         .fallibleServices(system.nodes().size(), system.options())
                         .contains(LOCK_SERVICE)) {
             return "there is no lock service";

@@ -4,6 +4,7 @@ import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -89,8 +90,8 @@ final class PlainScenarios {
     /** Returns the keys for a light load with every operation, including those that the default mix omits. */
     private static String load(WorkloadProvider workload, Map<String, Long> mix) {
         // With more clients that start simultaneously, the votes of Redlock can split in every period by chance.
-        String keys = (workload.setsOwnPace() ? ", clients: 2" : ", clients: 4, think: 20ms..200ms")
-                + (workload.ignoredKeys().contains("keys") ? "" : ", keys: 100");
+        String keys = (WorkloadHooks.of(workload).setsOwnPace() ? ", clients: 2" : ", clients: 4, think: 20ms..200ms")
+                + (WorkloadHooks.of(workload).ignoredKeys().contains("keys") ? "" : ", keys: 100");
         return mix.containsValue(0L) ? keys + ", mix: {" + String.join(": 1, ", mix.keySet()) + ": 1}" : keys;
     }
 }

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The reference has every released command, option, exit code, scenario key and JSON field. */
+/** The reference has every command, option, exit code, scenario key and JSON field. */
 final class DocumentedNamesTest {
     @Test
-    void releasedOptionsAndExitCodesAreInTheSectionOfTheirCommand() throws IOException {
+    void optionsAndExitCodesAreInTheSectionOfTheirCommand() throws IOException {
         NavigableMap<String, String> sections = new TreeMap<>();
         for (String section : read("docs/reference/commands.md").split("\n## ", -1)) {
             sections.put(section.substring(0, section.indexOf('\n')).replace("`", ""), section);
@@ -38,19 +38,19 @@ final class DocumentedNamesTest {
         assertFalse(hasCommandLine(sections, "orrery run exits with 5"));
         assertEquals(
                 List.of(),
-                released("orrery ")
+                current("orrery ")
                         .filter(line -> !hasCommandLine(sections, line))
                         .toList());
     }
 
     @Test
-    void releasedKeysAndValuesAreInTheReference() throws IOException {
+    void keysAndValuesAreInTheReference() throws IOException {
         Set<String> documented = words(read("docs/reference/scenario.md")
                 + read("docs/reference/systems.md")
                 + read("docs/reference/checks.md")
                 + read("docs/reference/metrics.md"));
         Set<String> missing = new TreeSet<>();
-        released("key ").forEach(line -> missing.addAll(words(line)));
+        current("key ").forEach(line -> missing.addAll(words(line)));
         assertTrue(missing.contains("election-timeout"));
         missing.removeAll(documented);
         assertEquals(Set.of(), missing);
@@ -59,16 +59,17 @@ final class DocumentedNamesTest {
     @Test
     @Tag("long")
     @Tag("promises")
-    void jsonPageHasTheReleasedAndTheCurrentFields(@TempDir Path directory) throws IOException {
+    void jsonPageHasExactlyTheFieldsThatCommandsPrint(@TempDir Path directory) throws IOException {
         Map<String, Set<String>> documents = new TreeMap<>();
-        for (Map.Entry<String, Set<String>> command : releasedFields().entrySet()) {
-            String[] words = command.getKey().split(" ", -1);
+        for (String command :
+                TextFile.resource(JsonPage.class, "json-commands.txt").lines().toList()) {
+            String[] words = command.split(" ", -1);
             JsonNode json = run(words, Files.createTempDirectory(directory, words[0]));
             String document =
                     json.isArray() ? words[0] + " --json" : json.get("format").asString();
             Set<String> fields = documents.computeIfAbsent(document, first -> new TreeSet<>());
-            fields.addAll(command.getValue());
-            fields.addAll(OfferedWordsTest.fields(json, ""));
+
+            fields.addAll(fields(json, ""));
             fields.remove("");
         }
         JsonPage page = new JsonPage(read("docs/reference/json.md"));
@@ -94,7 +95,7 @@ final class DocumentedNamesTest {
         assertFalse(page.documents("orrery-replay", ".requests"));
     }
 
-    /** Returns whether the page has a line of {@code offered-words.txt}. The reverse order finds a subcommand before its parent. */
+    /** Returns whether the page has a line of {@link CurrentWords}. The reverse order finds a subcommand before its parent. */
     private static boolean hasCommandLine(NavigableMap<String, String> sections, String line) {
         for (Map.Entry<String, String> section : sections.descendingMap().entrySet()) {
             if ((line + " ").startsWith(section.getKey() + " ")) {
@@ -109,21 +110,14 @@ final class DocumentedNamesTest {
         return false;
     }
 
-    /** Returns the commands to run, each with the fields that it printed in any release. */
-    private static Map<String, Set<String>> releasedFields() {
-        Map<String, Set<String>> commands = new TreeMap<>();
-        for (String list : List.of(
-                "offered-fields.txt",
-                "offered-fields-0.3.0.txt",
-                "offered-fields-0.4.0.txt",
-                "offered-fields-0.5.0.txt",
-                "offered-fields-0.6.0.txt")) {
-            for (String paragraph : TextFile.resource(OfferedWords.class, list).split("\n\n", -1)) {
-                List<String> lines = paragraph.lines().toList();
-                commands.computeIfAbsent(lines.get(0), first -> new TreeSet<>()).addAll(lines.subList(1, lines.size()));
-            }
+    /** Returns the paths of all fields of a document. The elements of an array share its path. */
+    private static Set<String> fields(JsonNode node, String path) {
+        Set<String> fields = new TreeSet<>(Set.of(path));
+        node.properties().forEach(field -> fields.addAll(fields(field.getValue(), path + "." + field.getKey())));
+        if (node.isArray()) {
+            node.forEach(element -> fields.addAll(fields(element, path)));
         }
-        return commands;
+        return fields;
     }
 
     private static JsonNode run(String[] words, Path directory) throws IOException {
@@ -133,10 +127,8 @@ final class DocumentedNamesTest {
         return JsonMapper.shared().readTree(outcome.out());
     }
 
-    private static Stream<String> released(String start) {
-        return TextFile.resource(OfferedWords.class, "offered-words.txt")
-                .lines()
-                .filter(line -> line.startsWith(start));
+    private static Stream<String> current(String start) {
+        return CurrentWords.all().stream().filter(line -> line.startsWith(start));
     }
 
     private static Set<String> words(String text) {

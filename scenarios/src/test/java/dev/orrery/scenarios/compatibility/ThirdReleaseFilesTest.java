@@ -80,36 +80,22 @@ final class ThirdReleaseFilesTest {
     }
 
     @Test
-    void checkHasItsCurrentNameForPeopleAndItsReleasedNameInJson() throws IOException {
+    void checkOfAStoredScenarioHasOneName() throws IOException {
         assertShows("fsynced-data-durable", files.succeeds("run", "fsync.yaml", "--seed", "1", "--out", "again/"));
         String result = Files.readString(files.path("again/fsync/0x1/result.json"));
-        assertTrue(result.contains("{\"name\":\"fsynced-lasts\",\"verdict\":\"fail\""), result);
-        assertShows("\"joint-ends\"", files.succeeds("list", "checks", "--json"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "copies-last, replicas-durable",
-        "closed-lasts, closed-data-durable",
-        "fsynced-lasts, fsynced-data-durable",
-        "joint-ends, joint-consensus-completes"
-    })
-    void releasedCheckNameIsAnAlias(String released, String current) {
-        assertShows(current + ": ", files.succeeds("explain", released));
-        assertShows(current, files.succeeds("list", "checks", released));
+        assertTrue(result.contains("{\"name\":\"fsynced-data-durable\",\"verdict\":\"fail\""), result);
+        assertFalse(result.contains("fsynced-lasts"), result);
     }
 
     @Test
-    void historyIsCheckedWithAReleasedCheckName() {
-        String violated = "fsynced-data-durable is violated";
-        assertShows(violated, files.run("check", FSYNC + "/history.edn"));
-        assertShows(violated, files.run("check", FSYNC + "/history.edn", "--level", "fsynced-lasts"));
+    void historyIsCheckedWithTheChecksOfItsRun() {
+        assertShows("fsynced-data-durable is violated", files.run("check", FSYNC + "/history.edn"));
     }
 
     @Test
     void failureIsExplainedAndShrunk() {
         assertShows("leader-completeness", files.succeeds("explain", "runs/bug/0x1", "--points", "2"));
-        assertShows("\"check\":\"fsynced-lasts\"", files.succeeds("shrink", FSYNC, "--json"));
+        assertShows("\"check\":\"fsynced-data-durable\"", files.succeeds("shrink", FSYNC, "--json"));
         assertShows("still fails fsynced-data-durable", files.run("replay", FSYNC + "/shrunk.yaml"));
     }
 
@@ -146,26 +132,10 @@ final class ThirdReleaseFilesTest {
     }
 
     @Test
-    void coverageGapsKeepTheirReleasedNamesInJson() {
-        Outcome sweep =
-                files.succeeds("sweep", "small.yaml", "--seeds", "1", "--coverage", "--out", "again/", "--json");
-        assertShows("\"bad links\"", sweep);
-    }
-
-    @Test
-    void baselineOfAnAssessmentKeepsItsReleasedNameInJson() {
-        assertShows(
-                "\"as it is\"", files.succeeds("assess", "cluster.yaml", "--seeds", "1", "--out", "again/", "--json"));
-    }
-
-    @Test
-    void studyShowsCurrentHeadingsAndWritesTheReleasedFiles() throws IOException {
+    void studyHasTheSameHeadingsInTheTerminalAndItsFiles() throws IOException {
         assertShows("bytes per vnode", files.succeeds("run", "rings.yaml", "--seed", "1", "--out", "again/"));
-        assertTrue(Files.readString(files.path("again/rings/0x1/report.html")).contains("bytes per vnode"));
-        for (String file : List.of("extremes.csv", "shares.csv")) {
-            assertEquals(
-                    Files.readString(files.path("runs/rings/0x1/" + file)),
-                    Files.readString(files.path("again/rings/0x1/" + file)));
+        for (String file : List.of("report.html", "extremes.csv", "study.json")) {
+            assertTrue(Files.readString(files.path("again/rings/0x1/" + file)).contains("bytes per vnode"), file);
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * Tests of compatibility with released versions: their types and their files work with every later version. Those
- * versions created the resources of this package, which never change.
+ * Tests of the compatibility policy: the files that each release stored still open, and the reference has every name that scripts can use.
+ * The releases wrote the resources in the directories {@code v1*}, which never change.
  */
 @NullMarked
 package dev.orrery.scenarios.compatibility;

@@ -16,6 +16,7 @@ import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,7 +111,7 @@ final class AnyOptionsTest {
 
     static Stream<Named<SystemProvider>> stores() {
         return BuiltInSystems.all().stream()
-                .filter(system -> !system.hasResource())
+                .filter(system -> !SystemHooks.of(system).hasResource())
                 .filter(system -> system.operations().contains("write")
                         || system.operations().contains("transfer"))
                 .map(system -> Named.of(system.name(), system));

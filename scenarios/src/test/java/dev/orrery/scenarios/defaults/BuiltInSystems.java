@@ -2,6 +2,7 @@ package dev.orrery.scenarios.defaults;
 
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.ArrayList;
@@ -51,8 +52,8 @@ public final class BuiltInSystems {
         return Catalog.onClassPath().workloads().values().stream()
                 .filter(workload ->
                         system.operations().containsAll(workload.mix().parts().keySet()))
-                .filter(workload ->
-                        workload.everyCheck().stream().allMatch(check -> system.contradiction(check.name()) == null))
+                .filter(workload -> workload.everyCheck().stream()
+                        .allMatch(check -> SystemHooks.of(system).contradiction(check.name()) == null))
                 .map(WorkloadProvider::name)
                 .toList();
     }
@@ -64,10 +65,11 @@ public final class BuiltInSystems {
         if (system.roles().contains("leader")) {
             faults.add("kill: {role: leader}, for: 2s");
         }
-        if (system.survivesLossOf(0, system.defaultNodes(options), options) || system.grantsByMajority(options)) {
+        if (SystemHooks.of(system).survivesLossOf(0, SystemHooks.of(system).defaultNodes(options), options)
+                || SystemHooks.of(system).grantsByMajority(options)) {
             faults.add("kill: {node: n1}");
         }
-        faults.removeIf(fault -> !system.tolerates(fault.substring(0, fault.indexOf(':')), options));
+        faults.removeIf(fault -> !SystemHooks.of(system).tolerates(fault.substring(0, fault.indexOf(':')), options));
         faults.addAll(List.of("kill: {node: c1}, for: 2s", "partition: {node: c1, block: reject}, for: 2s"));
         return faults;
     }

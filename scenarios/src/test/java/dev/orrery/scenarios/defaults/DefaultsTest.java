@@ -14,6 +14,7 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ final class DefaultsTest {
                 String plain = "system: " + system.name() + "\nworkload: " + workload + "\n";
                 scenarios.add(plain);
                 // Only leases and watches need long runs to recover.
-                String duration = system.hasResource() || workload.equals("watchers") ? "30s" : "8s";
+                String duration = SystemHooks.of(system).hasResource() || workload.equals("watchers") ? "30s" : "8s";
                 BuiltInSystems.toleratedFaults(system)
                         .forEach(fault -> scenarios.add(
                                 plain + "duration: " + duration + "\nfaults: [{" + fault + ", at: 4s}]\n"));

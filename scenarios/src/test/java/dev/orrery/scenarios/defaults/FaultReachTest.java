@@ -14,6 +14,7 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.fault.Nemesis;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,7 +145,9 @@ final class FaultReachTest {
     }
 
     static Stream<String> locks() {
-        return BuiltInSystems.all().stream().filter(SystemProvider::hasResource).map(SystemProvider::name);
+        return BuiltInSystems.all().stream()
+                .filter(system -> SystemHooks.of(system).hasResource())
+                .map(SystemProvider::name);
     }
 
     @ParameterizedTest

@@ -7,7 +7,9 @@ import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Option;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.workload.WorkloadHooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -76,7 +78,8 @@ record GeneratedScenario(long seed, String text) {
                         .filter(name -> !isTame || !name.equals("script"))
                         .toList());
         boolean keepsDefaults = random.below(4) == 0;
-        String load = requireNonNull(Catalog.onClassPath().workloads().get(workload))
+        String load = WorkloadHooks.of(
+                                requireNonNull(Catalog.onClassPath().workloads().get(workload)))
                         .setsOwnPace()
                 ? ""
                 : pick(
@@ -88,7 +91,7 @@ record GeneratedScenario(long seed, String text) {
             faults.add("{" + (isTame ? tameFault(system, i, count, random) : anyFault(system, random)) + "}");
         }
         // Leases and watches take longer to recover.
-        int recovery = system.hasResource() || workload.equals("watchers") ? 35 : 5;
+        int recovery = SystemHooks.of(system).hasResource() || workload.equals("watchers") ? 35 : 5;
         return "system: {name: " + system.name()
                 + (keepsDefaults || isTame ? "" : ", servers: " + (1 + random.below(5)))
                 + (keepsDefaults ? "" : options(system, isTame, random)) + "}\n"

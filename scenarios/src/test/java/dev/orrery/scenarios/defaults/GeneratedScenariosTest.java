@@ -224,7 +224,7 @@ final class GeneratedScenariosTest {
 
     /** Random durations are not drawn in proportion, so this compares the fastest request of two runs without faults. */
     private void doubledTimesDoubleTheLatency() {
-        if (!scenario.workload().provider().setsOwnPace()) {
+        if (!scenario.workload().hooks().setsOwnPace()) {
             double once = fastest(1);
             assertEquals(2 * once, (double) fastest(2), once / 10, "doubled times");
         }

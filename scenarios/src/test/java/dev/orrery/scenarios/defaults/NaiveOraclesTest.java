@@ -15,6 +15,7 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,7 +171,7 @@ final class NaiveOraclesTest {
     void twoHolders(long seed) {
         RandomStream random = new RandomStream(new Seed(seed).key("holders"));
         List<SystemProvider> locks = BuiltInSystems.all().stream()
-                .filter(SystemProvider::hasResource)
+                .filter(system -> SystemHooks.of(system).hasResource())
                 .toList();
         SystemProvider lock = locks.get((int) (seed % locks.size()));
         String text =

@@ -162,6 +162,13 @@ final class OfferedLoadTest {
                         .isElastic());
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.4.0", "0.5.0", "0.6.0", "0.7.0"})
+    void writtenScenarioKeepsTheDefaultsOfItsRelease(String version) {
+        Scenario stored = DefaultsTest.valid(ReleaseDefaults.mark(RAFT, version));
+        assertEquals(stored, DefaultsTest.valid(ScenarioWriter.write(stored)));
+    }
+
     @Test
     void executedPlanGivesTheSameRunIfFaultsCoincideWithArrivals() {
         FinishedRun run = run(RAFT + "faults: [{kill: c1, every: 10ms, for: 2ms}]", "duration=2s");

@@ -65,7 +65,7 @@ final class SensitiveChecksTest {
                 .faults()
                 .faults();
         assertTrue(LongStream.range(0, SEEDS).anyMatch(seed -> fails(scenario, pause, seed)), "after a pause");
-        if (scenario.system().provider().tolerates("kill", scenario.system().options())) {
+        if (scenario.system().hooks().tolerates("kill", scenario.system().options())) {
             assertTrue(LongStream.range(0, SEEDS).anyMatch(seed -> fails(scenario, crash, seed)), "after a crash");
         }
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.workload.WorkloadHooks;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,8 @@ final class TenfoldRateTest {
     static Stream<Arguments> pairs() {
         return BuiltInSystems.all().stream()
                 .flatMap(system -> BuiltInSystems.workloads(system).stream()
-                        .filter(name -> !requireNonNull(
-                                        Catalog.onClassPath().workloads().get(name))
+                        .filter(name -> !WorkloadHooks.of(requireNonNull(
+                                        Catalog.onClassPath().workloads().get(name)))
                                 .setsOwnPace())
                         .map(name -> Arguments.of(system.name(), name)));
     }

@@ -143,9 +143,13 @@ final class PlacementOptionsTest {
 
     private static long movedBetweenRemaining(ChosenPlacement chosen) {
         Placement then = requireNonNull(chosen.then());
-        long[] hashes = LongStream.range(0, 1024).map(i -> i << 22).toArray();
-        return chosen.placement().moves(then, hashes).stream()
-                .filter(move -> then.members().indexOf(move.from().name()) >= 0)
+        return LongStream.range(0, 1024)
+                .map(i -> i << 22)
+                .filter(hash -> {
+                    String before = chosen.placement().owner(hash).name();
+                    return then.members().indexOf(before) >= 0
+                            && !then.owner(hash).name().equals(before);
+                })
                 .count();
     }
 }

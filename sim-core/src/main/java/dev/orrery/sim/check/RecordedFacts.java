@@ -8,26 +8,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link StallReason} that lists the facts of a period, without choosing among them.
+ * The explanation of an outage, which lists the facts of its period without choosing among them.
  *
  * @param facts returns the facts of the whole run
  * @param further describes what can only be measured for a given period, such as a number of elections
  */
-public record RecordedFacts(Supplier<List<Fact>> facts, StallReason further) implements StallReason {
+public record RecordedFacts(Supplier<List<Fact>> facts, StallReason further) {
     /** The maximum number of facts in a reason. */
     private static final int MAX_FACTS = 6;
 
-    /** Creates a reason that has only facts. */
-    public RecordedFacts(Supplier<List<Fact>> facts) {
-        this(facts, (from, to) -> null);
-    }
-
-    /** Returns any reason in this form. */
-    public static RecordedFacts of(StallReason reason) {
-        return reason instanceof RecordedFacts recorded ? recorded : new RecordedFacts(List::of, reason);
-    }
-
-    @Override
+    /** Returns the reason and the facts of a period in virtual nanoseconds as sentences; null if there are none. */
     public @Nullable String between(long from, long to) {
         return sentences(Stream.concat(Stream.ofNullable(further.between(from, to)), texts(from, to)));
     }

@@ -18,6 +18,7 @@ public interface Completion {
      *
      * @param name a value with {@code equals} and {@code hashCode}
      */
+    @API(status = API.Status.INTERNAL)
     default void goesBy(Object name) {}
 
     /** Reports that the client starts its own work, such as a critical section, during which it does not wait for the system. */

@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A system whose servers are installed programs. A scenario can give each of its nodes another command. */
-public interface NativeSystem extends SystemProvider {
+public interface NativeSystem extends SystemProvider, SystemHooks {
     /**
      * The settings of a node in a scenario.
      *

@@ -4,7 +4,7 @@ import dev.orrery.sim.system.Option;
 import java.util.List;
 
 /** A workload provider with a constant name, description, default mix and options. */
-public abstract class BundledWorkload implements WorkloadProvider {
+public abstract class BundledWorkload implements WorkloadProvider, WorkloadHooks {
     private final String name;
     private final String description;
     private final OperationMix mix;

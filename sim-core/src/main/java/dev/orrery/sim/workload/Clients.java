@@ -10,6 +10,7 @@ import dev.orrery.sim.latency.CriticalPaths;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -192,7 +193,8 @@ public final class Clients {
             }
             return new LoadGenerator(
                     host,
-                    cluster.client(host, own),
+                    Objects.requireNonNullElseGet(
+                            ClusterHooks.of(cluster).client(host, own), () -> cluster.client(host)),
                     own.connections(),
                     workload,
                     pace,
@@ -246,7 +248,7 @@ public final class Clients {
     public Witness witness() {
         return operation -> {
             Object name = operation < names.size() ? names.get(operation) : null;
-            return name == null ? Witness.NOWHERE : cluster.placeOf(name);
+            return name == null ? Witness.NOWHERE : ClusterHooks.of(cluster).placeOf(name);
         };
     }
 

@@ -30,12 +30,12 @@ public final class DynamoChecks {
                                 + " after all others had dropped its tombstone.",
                         NoResurrection::new),
                 new Check.OnNodes(
-                        CopiesLast.NAME,
+                        ReplicasDurable.NAME,
                         "An acknowledged write is stored on W different servers, including hints, even after some of"
                                 + " them have crashed (DeCandia et al., 2007, §4.5 and §4.6). This is checked when"
                                 + " the write is acknowledged and after each restart. After a membership change, earlier writes need"
                                 + " only one replica, which no-lost-writes audits. A violation means that fewer than W crashes may destroy the write.",
-                        CopiesLast::new),
+                        ReplicasDurable::new),
                 new Check.OnNodes(
                         BalancedRing.NAME,
                         "In each membership view, all servers own about the same number of partitions. With"

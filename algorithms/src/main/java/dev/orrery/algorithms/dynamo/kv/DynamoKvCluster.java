@@ -16,8 +16,7 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Disagreement;
-import dev.orrery.sim.check.RecordedFacts;
-import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -28,6 +27,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The servers and clients of one run, and their administrator. */
-final class DynamoKvCluster implements Cluster {
+final class DynamoKvCluster implements Cluster, ClusterHooks {
     private final Map<NodeId, Integer> weights;
     private final DynamoOptions options;
     private final long clientRetryNanos;
@@ -116,8 +116,8 @@ final class DynamoKvCluster implements Cluster {
     }
 
     @Override
-    public StallReason stallReason() {
-        return new RecordedFacts(conditions::facts);
+    public List<Fact> facts() {
+        return conditions.facts();
     }
 
     /** Describes the share of the keys whose replicas cannot form a quorum. A sloppy quorum can use any server. */

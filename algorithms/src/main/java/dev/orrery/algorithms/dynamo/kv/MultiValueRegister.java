@@ -13,6 +13,7 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The workload {@code mv-register}: registers that hold the values of all concurrent writes.
  */
-public final class MultiValueRegister implements WorkloadProvider {
+public final class MultiValueRegister implements WorkloadProvider, WorkloadHooks {
 
     @Override
     public String name() {

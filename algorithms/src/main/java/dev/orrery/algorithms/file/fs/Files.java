@@ -11,11 +11,12 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
 
 /** The workload {@code files}: trees of few files and directories, one for each key. */
-public final class Files implements WorkloadProvider {
+public final class Files implements WorkloadProvider, WorkloadHooks {
     private static final Option<Long> NAMES = Option.count(
             "names",
             3,

@@ -15,6 +15,7 @@ import dev.orrery.algorithms.statemachine.AgreedOrder;
 import dev.orrery.algorithms.statemachine.leader.Leadership;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -23,6 +24,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +33,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The servers and clients of one run. */
-final class RingFsCluster implements Cluster {
+final class RingFsCluster implements Cluster, ClusterHooks {
     /** The number of rings that are kept; earlier ones are hardly ever needed, and are computed again. */
     private static final int MAX_RINGS = 4;
 
@@ -145,6 +147,11 @@ final class RingFsCluster implements Cluster {
     @Override
     public StallReason stallReason() {
         return leadership.stallReason();
+    }
+
+    @Override
+    public List<Fact> facts() {
+        return leadership.facts();
     }
 
     private List<String> lackOfQuorum(NodeConditions now) {

@@ -11,6 +11,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -83,6 +84,6 @@ public abstract class ReplicatedLock extends LockProvider {
 
     @Override
     public boolean isSwitchedOff(String check, Options options) {
-        return super.isSwitchedOff(check, options) || SERVERS.isSwitchedOff(check, options);
+        return super.isSwitchedOff(check, options) || SystemHooks.of(SERVERS).isSwitchedOff(check, options);
     }
 }

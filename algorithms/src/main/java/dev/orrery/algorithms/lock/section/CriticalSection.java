@@ -18,6 +18,7 @@ import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,7 +28,7 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /** The workload {@code critical-section}: clients acquire a lock and use the resource that it protects. */
-public final class CriticalSection implements WorkloadProvider {
+public final class CriticalSection implements WorkloadProvider, WorkloadHooks {
     private static final Option<DurationRange> LENGTH = Option.range(
                     "length", "10ms", "Time that a client works in its critical section, between reading and writing.")
             .varied(AnyDuration.SAFE);

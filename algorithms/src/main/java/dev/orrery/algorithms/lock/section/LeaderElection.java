@@ -15,12 +15,13 @@ import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The workload {@code leader-election}: one client holds the lock and works, and the others wait to take over. */
-public final class LeaderElection implements WorkloadProvider {
+public final class LeaderElection implements WorkloadProvider, WorkloadHooks {
     private static final Option<DurationRange> LENGTH = Option.range(
                     "length",
                     "1s",

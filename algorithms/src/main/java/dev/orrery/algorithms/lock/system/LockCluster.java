@@ -6,8 +6,6 @@ import dev.orrery.algorithms.lock.section.SectionClient;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Fact;
-import dev.orrery.sim.check.RecordedFacts;
-import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.node.Host;
@@ -16,6 +14,7 @@ import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The servers, the resource and the clients of one run. */
-final class LockCluster implements Cluster {
+final class LockCluster implements Cluster, ClusterHooks {
     private final LockAlgorithm algorithm;
     private final NodeId resource;
     private final boolean fencing;
@@ -134,9 +133,8 @@ final class LockCluster implements Cluster {
     }
 
     @Override
-    public StallReason stallReason() {
-        return new RecordedFacts(() ->
-                Stream.concat(conditions.facts().stream(), failedHolders()).toList());
+    public List<Fact> facts() {
+        return Stream.concat(conditions.facts().stream(), failedHolders()).toList();
     }
 
     private List<String> lackOfQuorum(NodeConditions now) {

@@ -12,6 +12,7 @@ import dev.orrery.algorithms.statemachine.SessionClient;
 import dev.orrery.algorithms.statemachine.leader.Leadership;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
@@ -19,6 +20,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The servers and clients of one run, and the operator's record of their disks. */
-final class MultiPaxosKvCluster implements Cluster {
+final class MultiPaxosKvCluster implements Cluster, ClusterHooks {
     private final List<NodeId> servers;
     private final MultiPaxosOptions options;
     private final Quorums quorums;
@@ -102,6 +104,11 @@ final class MultiPaxosKvCluster implements Cluster {
     @Override
     public StallReason stallReason() {
         return leadership.stallReason();
+    }
+
+    @Override
+    public List<Fact> facts() {
+        return leadership.facts();
     }
 
     private List<String> lackOfQuorum(NodeConditions now) {

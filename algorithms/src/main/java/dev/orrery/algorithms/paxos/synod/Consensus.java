@@ -7,11 +7,12 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
 
 /** The workload {@code consensus}: clients propose distinct values, and receive the chosen one. */
-public final class Consensus implements WorkloadProvider {
+public final class Consensus implements WorkloadProvider, WorkloadHooks {
     static final String PROPOSE = "propose";
 
     @Override

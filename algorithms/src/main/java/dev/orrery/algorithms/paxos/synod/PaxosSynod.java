@@ -8,13 +8,14 @@ import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Option.AnyDuration;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The system {@code paxos-synod}: single-decree Paxos, which chooses one value. */
-public final class PaxosSynod implements SystemProvider {
+public final class PaxosSynod implements SystemProvider, SystemHooks {
     private static final Option<Long> PROPOSERS = Option.count(
             "proposers",
             2,

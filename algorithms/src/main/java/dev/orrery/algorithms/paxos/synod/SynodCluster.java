@@ -8,11 +8,12 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
 
 /** The servers and clients of one run. */
-final class SynodCluster implements Cluster {
+final class SynodCluster implements Cluster, ClusterHooks {
     private final Layout layout;
     private final DurationRange timeout;
     private final long clientRetry;

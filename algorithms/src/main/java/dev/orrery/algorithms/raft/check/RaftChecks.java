@@ -62,7 +62,7 @@ public final class RaftChecks {
                         "A leader leaves a joint configuration as soon as it is committed, even if another leader"
                                 + " started it (Raft, §6). A violation means that every commit and election"
                                 + " permanently needs two majorities.",
-                        JointEnds::new),
+                        JointConsensusCompletes::new),
                 new Check.OnNodes(
                         "No election starts while a majority is in contact with a leader, because it would only"
                                 + " interrupt clients. Pre-vote prevents such elections (Ongaro's dissertation"

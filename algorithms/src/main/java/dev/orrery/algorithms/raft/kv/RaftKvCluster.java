@@ -12,6 +12,7 @@ import dev.orrery.algorithms.statemachine.SessionClient;
 import dev.orrery.algorithms.statemachine.leader.Leadership;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.node.Host;
@@ -19,13 +20,14 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The servers and clients of one run. */
-final class RaftKvCluster implements Cluster {
+final class RaftKvCluster implements Cluster, ClusterHooks {
     private final List<NodeId> servers;
     private final RaftOptions options;
     private final long clientRetry;
@@ -96,5 +98,10 @@ final class RaftKvCluster implements Cluster {
     @Override
     public StallReason stallReason() {
         return leadership.stallReason();
+    }
+
+    @Override
+    public List<Fact> facts() {
+        return leadership.facts();
     }
 }

@@ -4,7 +4,7 @@ import dev.orrery.algorithms.statemachine.Replica;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Disagreement;
-import dev.orrery.sim.check.RecordedFacts;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.node.NodeId;
@@ -104,13 +104,18 @@ public final class Leadership implements Observer {
         conditions.down(node, at);
     }
 
-    /** Returns the times without a quorum, and the number of elections in a period. */
+    /** Returns the times without a quorum. */
+    public List<Fact> facts() {
+        return conditions.facts();
+    }
+
+    /** Returns a function that describes the number of elections in a period. */
     public StallReason stallReason() {
-        return new RecordedFacts(conditions::facts, (from, to) -> {
+        return (from, to) -> {
             int count = Bisection.first(elections.size(), i -> elections.get(i) > to)
                     - Bisection.first(elections.size(), i -> elections.get(i) >= from);
             return count >= MIN_ELECTIONS ? count + " elections were started" : null;
-        });
+        };
     }
 
     /** Whether a server is down. */

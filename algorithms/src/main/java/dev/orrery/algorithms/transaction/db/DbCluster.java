@@ -8,7 +8,7 @@ import dev.orrery.algorithms.transaction.service.LockServiceClient;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Disagreement;
-import dev.orrery.sim.check.RecordedFacts;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.Host;
@@ -16,6 +16,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +27,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The servers and clients of one run. */
-final class DbCluster implements Cluster {
+final class DbCluster implements Cluster, ClusterHooks {
     private static final int TICKS_PER_LEASE = 4;
 
     private final List<NodeId> servers;
@@ -127,7 +128,12 @@ final class DbCluster implements Cluster {
 
     @Override
     public StallReason stallReason() {
-        return new RecordedFacts(conditions::facts, report::reasonBetween);
+        return report::reasonBetween;
+    }
+
+    @Override
+    public List<Fact> facts() {
+        return conditions.facts();
     }
 
     /** Each server is needed for its own keys. */

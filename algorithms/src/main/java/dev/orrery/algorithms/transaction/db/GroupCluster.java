@@ -5,7 +5,7 @@ import dev.orrery.algorithms.raft.group.GroupLeaders;
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
-import dev.orrery.sim.check.RecordedFacts;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.Host;
@@ -14,13 +14,14 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The groups and clients of one run of {@code raft-txn}. */
-final class GroupCluster implements Cluster {
+final class GroupCluster implements Cluster, ClusterHooks {
     private final Groups groups;
     private final List<NodeId> servers;
     private final RaftOptions raft;
@@ -68,7 +69,12 @@ final class GroupCluster implements Cluster {
 
     @Override
     public StallReason stallReason() {
-        return new RecordedFacts(leaders::facts, report::reasonBetween);
+        return report::reasonBetween;
+    }
+
+    @Override
+    public List<Fact> facts() {
+        return leaders.facts();
     }
 
     @Override

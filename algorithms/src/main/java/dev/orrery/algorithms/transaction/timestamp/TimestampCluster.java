@@ -5,13 +5,13 @@ import dev.orrery.algorithms.raft.group.GroupLeaders;
 import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
-import dev.orrery.sim.check.RecordedFacts;
-import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The servers and clients of one run of {@code raft-txn} with timestamps. */
-public final class TimestampCluster implements Cluster {
+public final class TimestampCluster implements Cluster, ClusterHooks {
     private final Groups groups;
     private final List<NodeId> servers;
     private final RaftOptions raft;
@@ -83,8 +83,8 @@ public final class TimestampCluster implements Cluster {
 
     /** Names the groups that had no leader. */
     @Override
-    public StallReason stallReason() {
-        return new RecordedFacts(leaders::facts);
+    public List<Fact> facts() {
+        return leaders.facts();
     }
 
     /** Returns the transactions that still have write intents. */

@@ -9,9 +9,11 @@ import dev.orrery.algorithms.lock.ricartagrawala.RicartAgrawalaLock;
 import dev.orrery.algorithms.lock.system.LockChaos;
 import dev.orrery.algorithms.lock.system.LockRun;
 import dev.orrery.sim.check.CheckResult.Outcome;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.ClusterHooks;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -89,7 +91,10 @@ final class PeerLocksTest {
             run.until(20 * SECOND);
             assertEquals(before, run.count("acquire", Operation.Outcome.OK), lock.name());
             assertEquals(Outcome.FAIL, run.check("deadlock-free").outcome(), lock.name());
-            assertEquals("from 1s on, n5 did not run", run.cluster.stallReason().between(2 * SECOND, 20 * SECOND));
+            assertEquals(
+                    "from 1s on, n5 did not run",
+                    new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+                            .between(2 * SECOND, 20 * SECOND));
         }
     }
 

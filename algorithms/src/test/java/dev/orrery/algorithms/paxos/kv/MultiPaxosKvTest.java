@@ -8,11 +8,13 @@ import dev.orrery.algorithms.paxos.multi.MultiPaxosServer;
 import dev.orrery.algorithms.statemachine.KvRun;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.CheckResult.Outcome;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.ClusterHooks;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -142,7 +144,8 @@ final class MultiPaxosKvTest {
             run.simulation.restart(lost);
         }
         run.simulation.runUntil(4 * SECOND);
-        String reason = run.cluster.stallReason().between(2 * SECOND, 4 * SECOND);
+        String reason = new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+                .between(2 * SECOND, 4 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.contains("n1 was a learner") && reason.contains("n2 was a learner"), reason);
     }
@@ -156,7 +159,8 @@ final class MultiPaxosKvTest {
                 .filter(server -> !server.equals(leader))
                 .forEach(server -> run.simulation.kill(server, CrashPolicy.LOSE_UNSYNCED));
         run.simulation.runUntil(3 * SECOND);
-        String reason = run.cluster.stallReason().between(1_500 * MS, 3 * SECOND);
+        String reason = new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+                .between(1_500 * MS, 3 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.contains("only 1 of 3 acceptors ran"), reason);
     }
@@ -171,7 +175,8 @@ final class MultiPaxosKvTest {
         run.simulation.kill(leader, CrashPolicy.LOSE_UNSYNCED);
         run.simulation.kill(other, CrashPolicy.LOSE_UNSYNCED);
         run.simulation.runUntil(3 * SECOND);
-        String reason = run.cluster.stallReason().between(1_500 * MS, 3 * SECOND);
+        String reason = new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+                .between(1_500 * MS, 3 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.contains("only 3 of 5 acceptors ran"), reason);
     }

@@ -7,6 +7,7 @@ import dev.orrery.sim.explore.Model;
 import dev.orrery.sim.explore.SequentialClient;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class SynodModel {
                 servers.size(),
                 () -> factories(synod.cluster(servers, options), servers.size(), proposers),
                 invariants,
-                synod.cluster(servers, options).alike());
+                ClusterHooks.of(synod.cluster(servers, options)).alike());
     }
 
     private static List<ProcessFactory> factories(Cluster cluster, int servers, int clients) {

@@ -13,6 +13,7 @@ import dev.orrery.sim.check.model.KeyValueModel;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -118,7 +119,9 @@ final class RaftKvTest {
         NodeId newcomer = run.simulation.add("late", run.cluster::server);
         run.simulation.operate(run.servers.get(0), "add-node", newcomer);
         run.simulation.runUntil(2 * SECOND);
-        assertEquals(List.of(List.of(run.servers.get(0), newcomer)), run.cluster.electorates());
+        assertEquals(
+                List.of(List.of(run.servers.get(0), newcomer)),
+                ClusterHooks.of(run.cluster).electorates());
     }
 
     @Test

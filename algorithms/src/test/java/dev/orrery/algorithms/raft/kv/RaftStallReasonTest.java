@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.statemachine.KvRun;
 import dev.orrery.sim.SimulationConfig;
+import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.disk.DiskConfig;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Distribution;
+import dev.orrery.sim.system.ClusterHooks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +25,8 @@ final class RaftStallReasonTest {
             .clients(2, 10 * MS, SECOND);
 
     private String reason(long from, long to) {
-        String reason = run.cluster.stallReason().between(from, to);
+        String reason =
+                new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason()).between(from, to);
         assertNotNull(reason);
         return reason;
     }
@@ -57,7 +60,8 @@ final class RaftStallReasonTest {
         KvRun same = new KvRun(
                 new RaftKv(), 5, SimulationConfig.DEFAULT, 3, "election-timeout", "200ms..200ms", "pre-vote", "false");
         same.simulation.runUntil(2 * SECOND);
-        String reason = same.cluster.stallReason().between(0, 2 * SECOND);
+        String reason = new RecordedFacts(ClusterHooks.of(same.cluster)::facts, same.cluster.stallReason())
+                .between(0, 2 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.matches("\\d+ elections were started"), reason);
     }
@@ -69,7 +73,8 @@ final class RaftStallReasonTest {
         KvRun slow = new KvRun(
                 new RaftKv(), 5, new SimulationConfig(NetworkConfig.DEFAULT, disk, 1_000_000), 3, "pre-vote", "false");
         slow.simulation.runUntil(10 * SECOND);
-        String reason = slow.cluster.stallReason().between(SECOND, 10 * SECOND);
+        String reason = new RecordedFacts(ClusterHooks.of(slow.cluster)::facts, slow.cluster.stallReason())
+                .between(SECOND, 10 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.matches("\\d{2,} elections .*"), reason);
     }
@@ -79,6 +84,7 @@ final class RaftStallReasonTest {
         run.simulation.runUntil(SECOND);
         run.simulation.partition(List.of(run.servers));
         run.simulation.runUntil(3 * SECOND);
-        assertNull(run.cluster.stallReason().between(1_100 * MS, 3 * SECOND));
+        assertNull(new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+                .between(1_100 * MS, 3 * SECOND));
     }
 }

@@ -174,7 +174,7 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
         set.add("duration=" + duration());
         FinishedRun run = execute(set);
         SystemSpec system = run.executedScenario().system();
-        if (run.broken() != null && system.provider().usesPlugins(system.options())) {
+        if (run.broken() != null && system.hooks().usesPlugins(system.options())) {
             throw new IllegalArgumentException("the policy " + policy.get("policy") + " failed: "
                     + run.result().checks().get(0).message().replace('\n', ' '));
         }

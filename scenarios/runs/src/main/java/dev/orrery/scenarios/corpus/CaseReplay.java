@@ -127,7 +127,7 @@ public record CaseReplay(
         }
         if (run.result().operations().all() == 0
                 && !run.result().hasServices()
-                && saved.scenario().workload().provider().hasClients()) {
+                && saved.scenario().workload().hooks().hasClients()) {
             reasons.add("no client started an operation");
         }
         // A fix often changes the messages that a case pins, but the original scenario still tests the bug.

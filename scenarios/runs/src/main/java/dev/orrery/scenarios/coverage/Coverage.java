@@ -6,6 +6,7 @@ import static dev.orrery.scenarios.document.Codec.map;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.language.keys.FaultKeys;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -62,7 +63,7 @@ public final class Coverage {
                     case "timeout" -> false;
                     case "transfer-leadership" -> system.roles().contains("leader");
                     case "add-node", "remove-node", "replace-node" ->
-                        system.tolerates(kind, scenario.system().options());
+                        SystemHooks.of(system).tolerates(kind, scenario.system().options());
                     default -> true;
                 })
                 .toList();

@@ -91,7 +91,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
         return halfOfTheWorst(result, run.origin())
                 .map(limit -> missedThresholds(
                         subject, run, new Signature(limit.metric().name(), ""), List.of(limit)))
-                .or(() -> refusals(run, subject.scenario().system().provider().errors()));
+                .or(() -> refusals(run, subject.scenario().system().hooks().errors()));
     }
 
     private static List<Threshold> missed(Subject subject, RunResult result) {

@@ -10,6 +10,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.workload.Workload;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class ScenarioModel {
                 servers.size(),
                 () -> factories(cluster(scenario), servers.size(), invocations),
                 invariants(scenario),
-                cluster(scenario).alike());
+                ClusterHooks.of(cluster(scenario)).alike());
     }
 
     private static Cluster cluster(Scenario scenario) {

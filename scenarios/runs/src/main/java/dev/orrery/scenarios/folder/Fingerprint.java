@@ -12,6 +12,7 @@ import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.system.Binary;
+import dev.orrery.sim.system.ClusterHooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,8 @@ public record Fingerprint(String version, String sha256, Map<String, String> fil
     /** Returns the fingerprint of a scenario on this machine. */
     public static Fingerprint of(Subject subject) {
         SystemSpec system = subject.scenario().system();
-        Map<String, String> files = byName(system.isNative() ? system.cluster().binaries() : List.of());
+        Map<String, String> files =
+                byName(system.isNative() ? ClusterHooks.of(system.cluster()).binaries() : List.of());
         lists(subject.scenario()).values().forEach(files::putAll);
         return new Fingerprint(Version.current().stamp(), subject.sha256(), files);
     }

@@ -39,7 +39,7 @@ final class UserClasses {
         Stream<Object> checks = scenario.checks().stream()
                 .map(check ->
                         check instanceof Check.OnNodes onNodes ? onNodes.make() : ((Check.OnHistory) check).make());
-        return scenario.system().provider().usesPlugins(scenario.system().options())
+        return scenario.system().hooks().usesPlugins(scenario.system().options())
                 || Stream.concat(
                                 checks,
                                 Stream.of(

@@ -68,7 +68,7 @@ final class DrawnDurations {
      * @param written the original scenario, whose explicit options stay
      */
     static Scenario applyTo(Scenario scenario, Scenario written, RandomStream random) {
-        return scenario.system().provider().reliesOnTiming(scenario.system().options())
+        return scenario.system().hooks().reliesOnTiming(scenario.system().options())
                 ? scenario
                 : new DrawnDurations(written, scenario, random).draw();
     }

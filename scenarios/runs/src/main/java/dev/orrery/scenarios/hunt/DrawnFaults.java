@@ -284,7 +284,7 @@ final class DrawnFaults {
     }
 
     static boolean tolerates(Scenario scenario, String fault) {
-        return scenario.system().provider().tolerates(fault, scenario.system().options());
+        return scenario.system().hooks().tolerates(fault, scenario.system().options());
     }
 
     Target target(RandomStream random, boolean atReport) {

@@ -17,7 +17,7 @@ public record HuntScope(List<String> set, List<String> fixed, List<String> skipp
     /** Returns the scope of a scenario's hunt. */
     public static HuntScope of(Scenario scenario) {
         boolean reliesOnTiming =
-                scenario.system().provider().reliesOnTiming(scenario.system().options());
+                scenario.system().hooks().reliesOnTiming(scenario.system().options());
         boolean staysLive = DrawnDurations.needsRecovery(scenario);
         boolean keepsHeal = scenario.faults().heal() != null && (reliesOnTiming || staysLive);
         List<String> set = new ArrayList<>();

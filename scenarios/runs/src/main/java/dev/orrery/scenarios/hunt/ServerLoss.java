@@ -75,7 +75,7 @@ final class ServerLoss {
     private static List<String> expendable(SystemSpec system, int removed) {
         int left = system.nodes().size() - removed;
         return IntStream.range(0, left)
-                .filter(server -> system.provider().survivesLossOf(server, left, system.options()))
+                .filter(server -> system.hooks().survivesLossOf(server, left, system.options()))
                 .mapToObj(server -> system.nodes().get(server).name())
                 .toList();
     }

@@ -280,7 +280,7 @@ public final class Variation {
             workload = workload.withMix(new OperationMix(parts));
         }
         if (workload.load() instanceof Load.Open open
-                && !workload.provider().setsOwnPace()
+                && !workload.hooks().setsOwnPace()
                 && base.faults().heal() == null) {
             long factor = Math.min(1L << random.below(3), Math.max(1, MANY_OPERATIONS / operations(open)));
             List<Load.Stage> stages = open.stages().stream()
@@ -349,7 +349,7 @@ public final class Variation {
         List<Function<RandomStream, List<PlannedFault>>> patterns =
                 new ArrayList<>(Collections.nCopies(4, drawnFaults::ofServers));
         patterns.addAll(Collections.nCopies(
-                base.workload().provider().hasClients() ? 3 : 0, each -> List.of(drawnFaults.ofClient(each))));
+                base.workload().hooks().hasClients() ? 3 : 0, each -> List.of(drawnFaults.ofClient(each))));
         patterns.addAll(Collections.nCopies(2, drawnFaults::burst));
         patterns.addAll(Collections.nCopies(2, drawnFaults::succession));
         patterns.add(drawnFaults::duplicatesAcrossRestarts);

@@ -12,8 +12,6 @@ import dev.orrery.sim.history.Operation;
  * @param open operations in progress when the run ended
  */
 public record OperationCounts(long ok, long fail, long info, long open) {
-    /** Creates a result. Later versions may add components. */
-    public OperationCounts {}
 
     /** Counts a history's operations. */
     public static OperationCounts of(History history) {

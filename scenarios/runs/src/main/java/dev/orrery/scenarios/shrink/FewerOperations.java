@@ -42,7 +42,7 @@ final class FewerOperations {
     static boolean mayBlock(Scenario scenario) {
         return Deadlines.hasDeadline(scenario)
                 && scenario.workload()
-                                .provider()
+                                .hooks()
                                 .exclusiveNanos(scenario.workload().options())
                         > 0;
     }

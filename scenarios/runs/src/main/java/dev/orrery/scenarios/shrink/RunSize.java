@@ -55,12 +55,12 @@ public record RunSize(
                 run.result().extent().events(),
                 scenario.system().nodes().size(),
                 Math.max(
-                        scenario.workload().provider().hasClients()
+                        scenario.workload().hooks().hasClients()
                                 ? scenario.workload().load().clients()
                                 : 0,
                         run.result().system().clients().size()),
                 run.history().size(),
-                scenario.workload().provider().ignoredKeys().contains("keys")
+                scenario.workload().hooks().ignoredKeys().contains("keys")
                         ? 0
                         : scenario.workload().keys().count(),
                 run.executedScenario().faults().faults().size(),

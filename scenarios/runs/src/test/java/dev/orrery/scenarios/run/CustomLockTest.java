@@ -45,14 +45,14 @@ final class CustomLockTest {
     @ParameterizedTest
     @CsvSource({"acquire, ACQUIRE", "try, TRY", "extend, EXTEND", "release, RELEASE", "write,"})
     void stepFollowsFromTheName(String f, @Nullable LockStep step) {
-        assertEquals(step, scenario("redlock", "", "").system().provider().lockStep(f));
+        assertEquals(step, scenario("redlock", "", "").system().hooks().lockStep(f));
     }
 
     @ParameterizedTest
     @CsvSource({"redlock, retry-delay: 1ms..3ms, 3000000", "raft-lock, poll: 7ms, 7000000", "lamport-lock, '', 0"})
     void delayFollowsFromTheOptions(String lock, String option, long nanos) {
         SystemSpec system = scenario(lock, option, "").system();
-        assertEquals(nanos, system.provider().lockRetryNanos(system.options()));
+        assertEquals(nanos, system.lockRetryNanos());
     }
 
     @ParameterizedTest

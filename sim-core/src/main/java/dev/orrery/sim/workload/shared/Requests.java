@@ -9,6 +9,7 @@ import dev.orrery.sim.workload.OperationMix;
 import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.List;
 
@@ -18,7 +19,7 @@ import java.util.List;
  *
  * @param arrivals the requests to replay, in the order of time; empty to generate requests from the rate and the keys
  */
-public record Requests(List<TimedRequest> arrivals) implements WorkloadProvider {
+public record Requests(List<TimedRequest> arrivals) implements WorkloadProvider, WorkloadHooks {
     /** The name of the only operation. */
     public static final String OPERATION = "request";
 

@@ -6,7 +6,9 @@ import dev.orrery.scenarios.study.StudyProvider;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckProvider;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,8 +98,8 @@ public final class Catalog {
         return workloads.values().stream()
                 .filter(workload ->
                         system.operations().containsAll(workload.mix().parts().keySet()))
-                .filter(workload ->
-                        workload.everyCheck().stream().allMatch(check -> system.contradiction(check.name()) == null))
+                .filter(workload -> workload.everyCheck().stream()
+                        .allMatch(check -> SystemHooks.of(system).contradiction(check.name()) == null))
                 .map(WorkloadProvider::name)
                 .toList();
     }
@@ -166,13 +168,13 @@ public final class Catalog {
             SystemProvider system, Options systemOptions, WorkloadProvider workload, Options workloadOptions) {
         Map<String, Check> checks = new LinkedHashMap<>();
         workload.checks(workloadOptions).forEach(check -> checks.put(check.name(), check));
-        List<String> promised = new ArrayList<>(system.transactionChecks(systemOptions));
-        String level = system.isolationLevel(systemOptions);
+        List<String> promised = new ArrayList<>(SystemHooks.of(system).transactionChecks(systemOptions));
+        String level = SystemHooks.of(system).isolationLevel(systemOptions);
         if (level != null) {
             promised.add(0, level);
         }
         for (String promise : promised) {
-            String name = workload.isolationCheck(promise);
+            String name = WorkloadHooks.of(workload).isolationCheck(promise);
             Check check = name == null ? null : onClassPath().ownChecks.get(name);
             if (check != null) {
                 checks.put(check.name(), check);

@@ -20,7 +20,7 @@ final class ClockErrors {
 
     /** @param scope scope to which problems are reported */
     ClockErrors(SystemSpec system, Scope scope) {
-        bound = system.provider().clockBound(system.options());
+        bound = system.hooks().clockBound(system.options());
         this.scope = scope;
     }
 

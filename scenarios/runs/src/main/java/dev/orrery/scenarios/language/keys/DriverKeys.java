@@ -18,8 +18,9 @@ import dev.orrery.sim.driver.DriverConfig.LoadBalancing;
 import dev.orrery.sim.driver.DriverConfig.Retry;
 import dev.orrery.sim.random.Probability;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
+import dev.orrery.sim.system.SystemHooks.DriverFeature;
 import dev.orrery.sim.system.SystemProvider;
-import dev.orrery.sim.system.SystemProvider.DriverFeature;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import dev.orrery.sim.workload.shared.Requests;
@@ -290,7 +291,7 @@ public final class DriverKeys {
 
     /** Returns the names of the keys that the clients of a system support; empty if they have no driver to configure. */
     public static List<String> supportedBy(SystemProvider system) {
-        Set<DriverFeature> features = system.driverFeatures();
+        Set<DriverFeature> features = SystemHooks.of(system).driverFeatures();
         return features.isEmpty()
                 ? List.of()
                 : SHAPE.keys().stream()
@@ -303,7 +304,7 @@ public final class DriverKeys {
     }
 
     private static boolean canCache(SystemProvider system) {
-        return system.driverFeatures().contains(DriverFeature.POOL)
+        return SystemHooks.of(system).driverFeatures().contains(DriverFeature.POOL)
                 && !system.operations().equals(List.of(Requests.OPERATION));
     }
 
@@ -342,7 +343,7 @@ public final class DriverKeys {
         if (system == null) {
             return;
         }
-        Set<DriverFeature> features = system.driverFeatures();
+        Set<DriverFeature> features = SystemHooks.of(system).driverFeatures();
         if (features.isEmpty()) {
             scope.problem(
                     ProblemCode.WRONG_OPTION,

@@ -11,6 +11,7 @@ import dev.orrery.scenarios.language.keys.FileForm.Loaded;
 import dev.orrery.scenarios.measured.KeySample;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.workload.WorkloadHooks;
 import java.io.IOException;
 
 /** Keys that read a workload's keys and their popularity from a file: {@code keys: {file: access.log}}. */
@@ -50,7 +51,7 @@ final class KeyFileKeys {
             scope.problem(ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), warning);
         }
         String numbered = scope.known(Facts.WORKLOAD)
-                .filter(workload -> !workload.usesKeyNames())
+                .filter(workload -> !WorkloadHooks.of(workload).usesKeyNames())
                 .map(workload -> "; the workload " + workload.name() + " does not use the names of the keys")
                 .orElse("");
         int used = sample.names().size();

@@ -287,7 +287,7 @@ final class LoadKeys {
                 ? ((Load.Open) workload.load()).stages().get(0).rate()
                 : null;
         return WorkloadKeys.ignores(workload.provider(), "rate")
-                        && defaultRate(workload.provider().exclusiveNanos(workload.options()))
+                        && defaultRate(workload.hooks().exclusiveNanos(workload.options()))
                                 .equals(rate)
                 ? null
                 : rate;
@@ -295,7 +295,7 @@ final class LoadKeys {
 
     /** Returns the value of {@code dispatch} to write; null if it is the default or has no effect. */
     private static @Nullable Boolean dispatch(WorkloadSpec workload) {
-        if (!(workload.load() instanceof Load.Open open) || workload.provider().setsOwnPace()) {
+        if (!(workload.load() instanceof Load.Open open) || workload.hooks().setsOwnPace()) {
             return null;
         }
         boolean usual = isSharedByDefault(workload.provider(), new Spacing(open.arrival(), open.inPairs()));

@@ -50,7 +50,7 @@ record Needs(SystemSpec system, WorkloadSpec workload, Scope scope) {
     private @Nullable String missingOperation(String metric) {
         String f = Metric.operationIn(metric);
         // Operations that cannot be planned may be sent regardless of the mix, as final reads are.
-        boolean isOptional = workload.provider().plannable().stream()
+        boolean isOptional = workload.hooks().plannable().stream()
                 .anyMatch(example -> example.f().equals(f));
         boolean isSent = !isOptional
                 || workload.mix().parts().getOrDefault(f, 0L) > 0

@@ -12,6 +12,7 @@ import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.PlannedOperation;
+import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -38,9 +39,10 @@ public final class PlannedOperationKeys {
             "operation",
             ProblemCode.UNKNOWN_OPERATION,
             scope -> scope.known(Facts.WORKLOAD)
-                    .filter(workload -> !workload.plannable().isEmpty())
-                    .map(workload ->
-                            workload.plannable().stream().map(Invocation::f).toList()));
+                    .filter(workload -> !WorkloadHooks.of(workload).plannable().isEmpty())
+                    .map(workload -> WorkloadHooks.of(workload).plannable().stream()
+                            .map(Invocation::f)
+                            .toList()));
 
     private static final Key<PlannedOperation, String> CLIENT = Key.<PlannedOperation, String>of(
                     "client", CLIENT_NAME, PlannedOperation::client, "The client.")
@@ -139,7 +141,7 @@ public final class PlannedOperationKeys {
         if (workload == null || f == null) {
             return;
         }
-        if (workload.plannable().isEmpty()) {
+        if (WorkloadHooks.of(workload).plannable().isEmpty()) {
             scope.problem(
                     ProblemCode.NOT_SERVED,
                     values.mapping(),
@@ -155,8 +157,9 @@ public final class PlannedOperationKeys {
                             + String.join(", ", system.operations()));
             return;
         }
-        Optional<Invocation> example =
-                workload.plannable().stream().filter(one -> one.f().equals(f)).findFirst();
+        Optional<Invocation> example = WorkloadHooks.of(workload).plannable().stream()
+                .filter(one -> one.f().equals(f))
+                .findFirst();
         example.ifPresent(one -> {
             checkArgument(values, KEY, f, one.key(), scope);
             checkArgument(values, VALUE, f, plain(one.value()), scope);

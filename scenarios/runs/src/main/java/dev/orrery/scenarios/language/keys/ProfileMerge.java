@@ -10,6 +10,7 @@ import dev.orrery.scenarios.language.ZonedNodes;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -180,7 +181,7 @@ final class ProfileMerge {
         YamlNode nodes = system.find(nodesKey(system));
         if (nodes == null || nodes instanceof Scalar) {
             int usual = provider(system)
-                    .map(known -> known.defaultNodes(Options.initial(known.options())))
+                    .map(known -> SystemHooks.of(known).defaultNodes(Options.initial(known.options())))
                     .orElse(5);
             YamlNode count = nodes == null ? profile.scalarHere(Integer.toString(usual)) : nodes;
             return with(profile, "count", count);

@@ -19,6 +19,7 @@ import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -202,7 +203,7 @@ final class SystemKeys {
                             nodes -> nodes.equals(numbered(nodes.size())) ? COUNT : NAMED),
                     system -> hasCountedServers(system)
                                     || system.nodes()
-                                            .equals(numbered(system.provider().defaultNodes(system.options())))
+                                            .equals(numbered(system.hooks().defaultNodes(system.options())))
                             ? null
                             : system.nodes(),
                     "The initial nodes. Give a count (for n1, n2 and so on), a count with zones, or a list of"
@@ -308,7 +309,7 @@ final class SystemKeys {
     }
 
     private static boolean hasCountedServers(SystemSpec system) {
-        return system.provider().hasResource()
+        return system.hooks().hasResource()
                 && system.nodes().equals(numbered(system.nodes().size()));
     }
 
@@ -320,10 +321,12 @@ final class SystemKeys {
         }
         if (!values.has(SERVERS)) {
             Map<String, String> chosen = values.find(OPTIONS);
-            return chosen == null ? null : numbered(system.defaultNodes(Options.of(system.options(), chosen)));
+            return chosen == null
+                    ? null
+                    : numbered(SystemHooks.of(system).defaultNodes(Options.of(system.options(), chosen)));
         }
         List<Node> servers = values.find(SERVERS);
-        if (servers == null || !system.hasResource()) {
+        if (servers == null || !SystemHooks.of(system).hasResource()) {
             return servers;
         }
         List<String> taken = servers.stream().map(Node::name).toList();
@@ -351,15 +354,18 @@ final class SystemKeys {
     }
 
     private static void checkWeight(Values values, Scope scope) {
-        scope.known(Facts.SYSTEM).filter(system -> !system.supportsWeights()).ifPresent(system -> {
-            if (values.has(NODE_WEIGHT)) {
-                scope.problem(
-                        ProblemCode.NEEDS_ANOTHER_KEY,
-                        values.keyAt(NODE_WEIGHT),
-                        "the servers of " + system.name() + " all have the same data, so 'weight' has no effect: remove"
-                                + " it, or use a store on a hash ring, such as dynamo-kv");
-            }
-        });
+        scope.known(Facts.SYSTEM)
+                .filter(system -> !SystemHooks.of(system).supportsWeights())
+                .ifPresent(system -> {
+                    if (values.has(NODE_WEIGHT)) {
+                        scope.problem(
+                                ProblemCode.NEEDS_ANOTHER_KEY,
+                                values.keyAt(NODE_WEIGHT),
+                                "the servers of " + system.name()
+                                        + " all have the same data, so 'weight' has no effect: remove"
+                                        + " it, or use a store on a hash ring, such as dynamo-kv");
+                    }
+                });
     }
 
     private static void checkNative(Values values, Scope scope) {
@@ -415,7 +421,10 @@ final class SystemKeys {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
         }
         int servers = nodes.size() - 1;
-        if (objection == null && values.has(NODES) && provider.grantsByMajority(options) && servers % 2 == 0) {
+        if (objection == null
+                && values.has(NODES)
+                && SystemHooks.of(provider).grantsByMajority(options)
+                && servers % 2 == 0) {
             scope.problem(
                     ProblemCode.SMALLER_QUORUM,
                     values.at(NODES),
@@ -424,7 +433,7 @@ final class SystemKeys {
                             + Counted.of(servers / 2 - 1, "failed server") + ", not " + servers / 2
                             + ": to count only servers, write 'servers' instead of 'nodes'");
         }
-        List<String> services = provider.fallibleServices(nodes.size(), options);
+        List<String> services = SystemHooks.of(provider).fallibleServices(nodes.size(), options);
         scope.provide(Facts.SERVICES, services);
         nodes.stream()
                 .map(Node::name)
@@ -433,7 +442,7 @@ final class SystemKeys {
                         ProblemCode.NOT_A_NAME,
                         values.at(NODES),
                         "the system adds a node named '" + taken + "' itself: remove or rename this server"));
-        String doubt = provider.doubt(options);
+        String doubt = SystemHooks.of(provider).doubt(options);
         if (doubt != null) {
             scope.problem(ProblemCode.ODD_OPTIONS, OptionsForm.place(values.at(OPTIONS), doubt), doubt);
         }

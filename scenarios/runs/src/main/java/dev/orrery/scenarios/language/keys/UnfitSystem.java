@@ -29,7 +29,7 @@ final class UnfitSystem {
     /** Warns of checks that can fail although nothing is wrong. */
     void checkGuarantees(Collection<String> checks, YamlNode place) {
         for (String check : checks) {
-            String reason = system.provider().contradiction(check, system.options());
+            String reason = system.hooks().contradiction(check, system.options());
             if (reason != null) {
                 scope.problem(ProblemCode.UNFIT_CHECK, place, reason);
                 return;
@@ -39,7 +39,7 @@ final class UnfitSystem {
 
     /** Warns of the slow disk of a single server if the system hides it. */
     void checkDisks(List<PlannedFault> faults, YamlNode.Sequence places) {
-        String reason = system.provider().hidesSlowDisk(system.options());
+        String reason = system.hooks().hidesSlowDisk(system.options());
         for (int i = 0; reason != null && i < faults.size(); i++) {
             if (slowsOneDisk(faults.get(i).fault())) {
                 scope.problem(ProblemCode.HIDDEN_FAULT, places.items().get(i), reason);
@@ -61,7 +61,7 @@ final class UnfitSystem {
                         places.items().get(i),
                         system.provider().name()
                                 + " assumes stable storage, so a wiped server can violate its safety checks"
-                                + (system.provider().tolerates("replace-node", system.options())
+                                + (system.hooks().tolerates("replace-node", system.options())
                                         ? ": to model a new disk, use replace-node"
                                         : ""));
                 return;

@@ -67,8 +67,8 @@ final class HeldBackLoad {
         RequestLedger ledger = requests.ledger();
         WorkloadSpec workload = scenario.workload();
         boolean hasRate = workload.canBeElastic()
-                || !(workload.provider().setsOwnPace()
-                        || workload.provider().ignoredKeys().contains("rate"));
+                || !(workload.hooks().setsOwnPace()
+                        || workload.hooks().ignoredKeys().contains("rate"));
         int pool = workload.driver().maxPoolSize();
         boolean isPooled = pool > 0 && pool < clients;
         boolean isLimited = isPooled || !workload.load().isElastic() || clients == Load.MAX_ELASTIC_CLIENTS;

@@ -94,7 +94,7 @@ final class SettingWarnings {
         }
         // A safeguard can also cause the outage that misses a threshold.
         if (!judged.hasViolation()) {
-            setup.cluster()
+            setup.hooks()
                     .safeguards()
                     .forEach((option, what) -> warnings.add(FaultWarning.ofSetting("system.options." + option, what)));
         }
@@ -181,7 +181,7 @@ final class SettingWarnings {
         if (scenario.network().distances().isEmpty()) {
             return Optional.empty();
         }
-        Set<String> services = setup.cluster().services().keySet();
+        Set<String> services = setup.hooks().services().keySet();
         return setup.simulation().nodes().stream()
                 .filter(node ->
                         services.contains(node.name()) && setup.cluster().takesPart(node))
@@ -234,7 +234,7 @@ final class SettingWarnings {
                 .filter(limit -> limit.metric().kind().isLatency()
                         && limit.metric().f().equals(Threshold.ALL_OPERATIONS)
                         && scenario.workload().mix().parts().containsKey(first)
-                        && scenario.system().provider().lockStep(first) != null)
+                        && scenario.system().hooks().lockStep(first) != null)
                 .findFirst()
                 .map(limit -> FaultWarning.ofSetting(
                         "thresholds",

@@ -172,7 +172,7 @@ final class Verdicts {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (Matcher operation = BY_CLIENT.matcher(message); operation.find(); copied = operation.end()) {
-            NodeId server = setup.cluster().serverOf(operation.group(1));
+            NodeId server = setup.hooks().serverOf(operation.group(1));
             text.append(message, copied, operation.end()).append(server == null ? "" : " on " + server.name());
         }
         return text + message.substring(copied);

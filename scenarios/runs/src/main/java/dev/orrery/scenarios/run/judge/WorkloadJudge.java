@@ -113,7 +113,7 @@ final class WorkloadJudge implements Judge {
     }
 
     private boolean hasClients() {
-        return scenario.workload().provider().hasClients();
+        return scenario.workload().hooks().hasClients();
     }
 
     /** Returns whether no client or key can depend on a server that the heal left out. A faulty server that still runs can keep its clients. */
@@ -123,9 +123,9 @@ final class WorkloadJudge implements Judge {
             return true;
         }
         SystemSpec system = scenario.system();
-        boolean isRedundant = setup.cluster().electorates().isEmpty()
+        boolean isRedundant = setup.hooks().electorates().isEmpty()
                 ? unhealed.size() == 1
-                        && system.provider()
+                        && system.hooks()
                                 .survivesLossOf(
                                         Math.max(0, system.servers().indexOf(unhealed.get(0))),
                                         system.nodes().size(),

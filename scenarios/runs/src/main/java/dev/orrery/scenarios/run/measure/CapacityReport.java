@@ -14,6 +14,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ public final class CapacityReport {
                 warmUpRemark(ledger),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),
-                cluster.backends(scenario.warmUp()));
+                ClusterHooks.of(cluster).backends(scenario.warmUp()));
     }
 
     /** Reports the requests of the warm-up that did not succeed in time, because no metric includes them. */

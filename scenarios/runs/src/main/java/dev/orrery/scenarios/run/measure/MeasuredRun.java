@@ -30,18 +30,18 @@ public record MeasuredRun(
     public static MeasuredRun of(PlayedRun played) {
         RunSetup setup = played.setup();
         WorkloadSpec workload = setup.scenario().workload();
-        LockUsage lock = workload.provider()
+        LockUsage lock = workload.hooks()
                 .lockUsage(
                         workload.options(),
                         setup.simulation().history(),
-                        setup.cluster().lockTerms(),
+                        setup.hooks().lockTerms(),
                         setup.simulation().now());
         MeasuredRequests requests = MeasuredRequests.of(played, lock);
         ReportFigures figures = ReportFigures.of(played, requests);
         boolean needsBalance = setup.options().reports()
                 || setup.scenario().thresholds().stream()
                         .anyMatch(limit -> limit.metric().kind().isBalance());
-        LoadBalance balance = needsBalance ? setup.cluster().balance() : null;
+        LoadBalance balance = needsBalance ? setup.hooks().balance() : null;
         MetricValues metrics = new MetricValues(played, requests, setup.notes(), balance, lock);
         return new MeasuredRun(played, requests, lock, balance, metrics, figures);
     }
@@ -49,7 +49,7 @@ public record MeasuredRun(
     /** Returns the values of all metrics, even those without a threshold, given a recorder that observed the run. */
     public MetricValues metrics(NoteRecorder observer) {
         return new MetricValues(
-                played, requests, observer, played.setup().cluster().balance(), lock);
+                played, requests, observer, played.setup().hooks().balance(), lock);
     }
 
     /** Returns the times in which several nodes were leaders or held a lock, given the verdicts on the thresholds. */

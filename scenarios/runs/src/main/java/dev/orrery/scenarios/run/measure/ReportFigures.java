@@ -77,7 +77,7 @@ public record ReportFigures(
         long end = simulation.now();
         CapacityReport load = new CapacityReport(scenario, simulation);
         List<Exhibit> exhibits = new ArrayList<>(load.exhibits());
-        exhibits.addAll(setup.cluster().exhibits());
+        exhibits.addAll(setup.hooks().exhibits());
         List<String> notices = new ArrayList<>();
         mostFrequentError(history)
                 .filter(error -> 2 * error.getValue() > history.size())
@@ -103,7 +103,7 @@ public record ReportFigures(
                 messages(simulation),
                 MetricFigures.of(simulation.metrics(), end),
                 load.figures(requests.ledger(), setup.cluster()),
-                setup.cluster().ring(history),
+                setup.hooks().ring(history),
                 exhibits,
                 notices);
     }

@@ -65,7 +65,7 @@ public final class WaitingRequests {
         this.setup = setup;
         this.workStarts = workStarts;
         this.isLongPoll = isLongPoll;
-        List<LockTerm> terms = setup.cluster().lockTerms();
+        List<LockTerm> terms = setup.hooks().lockTerms();
         faults = setup.faults().effective();
         isLock = !terms.isEmpty();
         handOverNanos =
@@ -174,7 +174,7 @@ public final class WaitingRequests {
     /** Omits the attempts to acquire a lock that one client held for most of their wait, as the attempts of a standby. */
     public List<Request> withoutLostRaces(List<Request> waiting) {
         NavigableMap<Long, Long> terms = new TreeMap<>();
-        setup.cluster().lockTerms().forEach(term -> terms.put(term.from(), term.claimedUntil()));
+        setup.hooks().lockTerms().forEach(term -> terms.put(term.from(), term.claimedUntil()));
         return !isLock
                 ? waiting
                 : waiting.stream()
@@ -194,16 +194,16 @@ public final class WaitingRequests {
 
     /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */
     private static long handOverNanos(SystemSpec system, WorkloadSpec workload) {
-        if (workload.provider().exclusiveNanos(workload.options()) == 0) {
+        if (workload.hooks().exclusiveNanos(workload.options()) == 0) {
             return 0;
         }
-        long delay = system.provider().lockRetryNanos(system.options());
+        long delay = system.lockRetryNanos();
         return Durations.plus(delay, delay / 4);
     }
 
     @Nullable
     LockStep lockStep(String f) {
-        return setup.scenario().system().provider().lockStep(f);
+        return setup.scenario().system().hooks().lockStep(f);
     }
 
     /** Returns whether a request says nothing about availability. */

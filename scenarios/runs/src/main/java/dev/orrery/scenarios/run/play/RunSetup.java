@@ -31,6 +31,7 @@ import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -79,8 +80,8 @@ public final class RunSetup {
         notes = new NoteRecorder(scenario.goals(), scenario.thresholds());
         observe();
         faults = new FaultInjector(FaultPlan.NONE, simulation, this::addServer);
-        faults.electorates(cluster::electorates);
-        faults.dependsOn(cluster::dependsOn);
+        faults.electorates(hooks()::electorates);
+        faults.dependsOn(hooks()::dependsOn);
     }
 
     /**
@@ -183,7 +184,7 @@ public final class RunSetup {
             simulation.observe(Observer.all(notes.leaders(), notes.holders()));
         }
         if (options.reports()) {
-            simulation.observe(cluster.recorder());
+            simulation.observe(hooks().recorder());
             simulation.observe(reports);
         }
         Observer other = options.observer();
@@ -246,12 +247,16 @@ public final class RunSetup {
         return cluster;
     }
 
+    public ClusterHooks hooks() {
+        return ClusterHooks.of(cluster);
+    }
+
     /** Returns what the system has recorded. If it gives no reason for a period, the processes that ended themselves are described. */
     public RecordedFacts systemFacts() {
-        RecordedFacts system = RecordedFacts.of(cluster.stallReason());
+        StallReason system = cluster.stallReason();
         StallReason exits = new ExitReasons(simulation.exits());
-        return new RecordedFacts(system.facts(), (from, to) -> {
-            String reason = system.further().between(from, to);
+        return new RecordedFacts(hooks()::facts, (from, to) -> {
+            String reason = system.between(from, to);
             return reason == null || reason.isEmpty() ? exits.between(from, to) : reason;
         });
     }

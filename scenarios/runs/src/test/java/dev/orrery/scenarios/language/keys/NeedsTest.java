@@ -15,6 +15,7 @@ import dev.orrery.sim.check.session.SessionCheckProvider;
 import dev.orrery.sim.check.transaction.IsolationChecks;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.workload.WorkloadHooks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,7 +61,7 @@ final class NeedsTest {
                 : List.of("dynamo-kv", "ring-fs").contains(system) ? "{add-node: {}, at: 2s}" : "";
         String load = workload.equals("scheduled-job")
                 ? ", options: {period: 1s}"
-                : CATALOG.workload(workload).setsOwnPace() ? "" : ", rate: 20/s";
+                : WorkloadHooks.of(CATALOG.workload(workload)).setsOwnPace() ? "" : ", rate: 20/s";
         return "name: needs\nsystem: {name: %s, nodes: %s}\nworkload: {name: %s%s}\nduration: %s\nfaults: [%s]\nchecks: %s\nthresholds: {%s}"
                 .formatted(
                         system,
@@ -94,7 +95,7 @@ final class NeedsTest {
                 .result();
         List<String> wrong = new ArrayList<>();
         result.checks().stream()
-                .filter(check -> scenario.system().provider().contradiction(check.name()) == null)
+                .filter(check -> scenario.system().hooks().contradiction(check.name()) == null)
                 .filter(check -> warned.contains(check.name()) != (check.verdict() == Verdict.INCONCLUSIVE))
                 .forEach(check -> wrong.add(check.name() + " " + check.verdict() + ": " + check.message()));
         result.thresholds().stream()

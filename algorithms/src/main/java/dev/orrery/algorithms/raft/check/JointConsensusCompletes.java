@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A joint configuration is followed by the new one (Raft, §6): a leader appends that as soon as it knows that the joint one is committed, also
  * if an earlier leader had started the change. Otherwise the cluster needs two majorities for good.
  */
-final class JointEnds extends RaftInvariant<JointEnds.Memory> {
+final class JointConsensusCompletes extends RaftInvariant<JointConsensusCompletes.Memory> {
     private long ended;
 
     static final class Memory {
@@ -19,7 +19,7 @@ final class JointEnds extends RaftInvariant<JointEnds.Memory> {
         long left;
     }
 
-    JointEnds() {
+    JointConsensusCompletes() {
         super("joint-consensus-completes", RaftChanges.ROLE | RaftChanges.LEADER_COMMIT, Memory::new);
     }
 

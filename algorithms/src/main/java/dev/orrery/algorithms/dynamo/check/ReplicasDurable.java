@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** An acknowledged write is stored on W servers, even after crashes. After a membership change, at least one server must keep it. */
-final class CopiesLast implements Invariant {
+final class ReplicasDurable implements Invariant {
     static final String NAME = "replicas-durable";
 
     /** The last incarnation of each server that recovered its disk; the next one should have the same data. */

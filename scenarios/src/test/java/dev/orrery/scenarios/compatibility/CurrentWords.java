@@ -12,11 +12,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Lists the words that scripts and scenarios depend on, one per line: commands, options, their choices, exit codes, and keys. */
-final class OfferedWords {
-    private OfferedWords() {}
+final class CurrentWords {
+    private CurrentWords() {}
 
     /** Returns the lines of this version. */
-    static Set<String> now() {
+    static Set<String> all() {
         Set<String> lines = new TreeSet<>();
         CommandLineRun.commands().getSubcommands().values().forEach(command -> addCommand(command, lines));
         JsonNode schema =
@@ -71,10 +71,5 @@ final class OfferedWords {
                 addKeys(schema, part.get(word), path, lines);
             }
         }
-    }
-
-    /** Prints the lines of this version, in the format of {@code offered-words.txt}. */
-    public static void main(String[] arguments) {
-        now().forEach(System.out::println);
     }
 }

@@ -1,0 +1,75 @@
+package dev.orrery.scenarios.compatibility;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.result.RunResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Tests that the files in {@code v1-bfcb1a28}, from the eighth released version 0.7.0, work with this version. */
+@Tag("slow")
+final class EighthReleaseFilesTest extends StoredFilesContract {
+    EighthReleaseFilesTest(@TempDir Path directory) throws IOException {
+        super("v1-bfcb1a28", directory);
+    }
+
+    /** These runs have a nemesis with targets, an elastic load, and the path of an exhaustive search. */
+    @ParameterizedTest
+    @ValueSource(strings = {"aimed", "elastic", "paxos-promise-forgotten"})
+    void replayOfANewKindOfRunIsIdentical(String run) {
+        Outcome replay = files.succeeds("replay", "runs/" + run + "/0x1");
+        assertTrue(replay.out().contains("IDENTICAL"), replay::toString);
+    }
+
+    /** These runs have minor warnings and two leaders, an incomplete transfer, and a renamed check. */
+    @ParameterizedTest
+    @ValueSource(strings = {"backlog", "transfer", "replicas"})
+    void migratedResultHasTheValuesOfANewRun(String run) throws Exception {
+        files.run("run", run + ".yaml", "--seed", "1", "--out", "again/");
+
+        assertEquals(migrated("again/" + run + "/0x1"), migrated("runs/" + run + "/0x1"));
+    }
+
+    @Test
+    void mergedSweepHasTheWarningsOfANewSweep() {
+        JsonNode merged = json("sweep", "merge", "runs/backlog/sweep/0x0..0x1/part.json", "--out", "merged", "--json");
+        JsonNode again = json("sweep", "backlog.yaml", "--seeds", "2", "--out", "again/", "--json");
+
+        assertEquals("faults.2", merged.at("/faultWarnings/0/key").asString());
+        assertEquals(again.get("warnings"), merged.get("warnings"));
+    }
+
+    @Test
+    void savedCasesFailWithTheSameEvents() {
+        assertEquals(
+                List.of("still-fails", "still-fails"),
+                json("replay", "cases", "--json").get("replays").findValuesAsString("outcome"));
+    }
+
+    private List<Object> migrated(String run) throws Exception {
+        RunResult result = SavedRun.result(files.path(run));
+        return List.of(
+                result.checks(),
+                result.plan(),
+                result.breakdown(),
+                result.details(),
+                result.notices(),
+                result.exhibits(),
+                String.valueOf(result.balance()));
+    }
+
+    private JsonNode json(String... words) {
+        return JsonMapper.shared().readTree(files.run(words).out());
+    }
+}
