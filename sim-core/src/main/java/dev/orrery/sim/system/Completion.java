@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public interface Completion {
 
     /**
-     * Sets the system's own name for this operation, for {@link Cluster#placeOf}. You may call this before completing the operation. The
+     * Sets the system's own name for this operation, for {@code ClusterHooks.placeOf}. You may call this before completing the operation. The
      * default implementation does nothing.
      *
      * @param name a value with {@code equals} and {@code hashCode}

@@ -33,7 +33,7 @@ public interface LockAlgorithm {
         return List.of();
     }
 
-    /** Returns its own {@linkplain dev.orrery.sim.system.Cluster#safeguards safeguards}. By default there are none. */
+    /** Returns its own {@linkplain dev.orrery.sim.system.ClusterHooks#safeguards safeguards}. By default there are none. */
     default Map<String, String> safeguards() {
         return Collections.emptyMap();
     }
