@@ -98,7 +98,8 @@ final class ReportTest {
         String page = page();
 
         assertContains(page, "Passed 4 checks, unavailable for up to 10.1s.");
-        assertContains(page, " starting at 10s. It ended 7ms after n4 became leader.");
+        assertContains(page, " starting at 10s.");
+        assertContains(page, "unavailable from 10s to 20.1s. It ended 7ms after n4 became leader");
     }
 
     @Test

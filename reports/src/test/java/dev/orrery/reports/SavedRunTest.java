@@ -36,7 +36,7 @@ final class SavedRunTest {
         assertEquals("50ms", run.result().system().options().get("heartbeat"));
         assertEquals(1, run.result().versions().trace());
         assertEquals(run.history().size(), run.result().operations().all());
-        assertEquals(List.of(), run.notices());
+        assertEquals(List.of(), aboutFiles(run));
     }
 
     @Test
@@ -59,10 +59,10 @@ final class SavedRunTest {
 
     @Test
     void resultOfAnotherVersionIsRefused() throws IOException {
-        replaceInResult("\"v\":1,", "\"v\":2,");
+        replaceInResult("\"v\":1,", "\"v\":3,");
 
         assertEquals(
-                "cannot read " + folder.resolve("result.json") + ": it has version 2, but this orrery reads version 1:"
+                "cannot read " + folder.resolve("result.json") + ": it has version 3, but this orrery reads version 2:"
                         + " use the version of orrery that wrote it, or run the scenario again",
                 refusal());
     }
@@ -109,7 +109,7 @@ final class SavedRunTest {
                 List.of(
                         "history.edn is missing, so no operations are shown.",
                         "scenario.yaml is missing, so the scenario is not shown."),
-                run.notices());
+                aboutFiles(run));
     }
 
     @Test
@@ -119,7 +119,7 @@ final class SavedRunTest {
         assertEquals(
                 List.of(
                         "history.edn cannot be read, so no operations are shown: line 1, column 1: '{' is never closed"),
-                SavedRun.read(folder).notices());
+                aboutFiles(SavedRun.read(folder)));
     }
 
     private String refusal() {
@@ -132,5 +132,11 @@ final class SavedRunTest {
         String text = Files.readString(file);
         assertTrue(text.contains(old), old);
         Files.writeString(file, text.replace(old, replacement));
+    }
+
+    /** Returns the notices that follow the result's own notices. */
+    private static List<String> aboutFiles(SavedRun run) {
+        return run.notices()
+                .subList(run.result().notices().size(), run.notices().size());
     }
 }

@@ -1,6 +1,7 @@
 package dev.orrery.reports.trace;
 
 import dev.orrery.scenarios.document.JsonReader;
+import dev.orrery.scenarios.migration.Migration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -65,10 +66,16 @@ public final class TraceEvent {
                     line.substring(node + 5, kind),
                     cause < kind ? 0 : Long.parseLong(line, cause + CAUSE.length(), line.length() - 1, 10),
                     rest == end ? 0 : Long.parseLong(line, digits, end, 10),
-                    kind == rest ? "" : line.substring(kind + 1, rest));
+                    fields(line, node + 5, kind, rest));
         } catch (NumberFormatException broken) {
             return null;
         }
+    }
+
+    /** Returns the fields between the kind, which starts at {@code kind} and ends before {@code from}, and {@code to}. */
+    private static String fields(String line, int kind, int from, int to) {
+        String fields = from == to ? "" : line.substring(from + 1, to);
+        return line.startsWith("\"violation\"", kind) ? Migration.violation(fields) : fields;
     }
 
     /** Returns this event without private values. */

@@ -155,7 +155,8 @@ final class ReportCommand extends Subcommand {
         List<Threshold> limits = limits();
         LogReport report;
         try (LogFile file = new LogFile(words.get(0), options, output)) {
-            report = format == null && file.isLog()
+            // A table in these formats can have statuses and deadlines, which the history reader would ignore.
+            report = (format == null || format.matches("events-csv|elle-json|jepsen-edn")) && file.isLog()
                     ? reportLogs(file, options, limits, output)
                     : reportHistory(file.pipedContent(), options.timeUnit(), limits);
         }

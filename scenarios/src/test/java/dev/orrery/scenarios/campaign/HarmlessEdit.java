@@ -6,12 +6,15 @@ import dev.orrery.sim.Simulation;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A change of a system's timing or random choices that fixes no bug. */
 enum HarmlessEdit {
@@ -23,7 +26,7 @@ enum HarmlessEdit {
     SLOWER_RESPONSE;
 
     SystemProvider applyTo(SystemProvider system) {
-        return proxy(SystemProvider.class, (self, method, arguments) -> {
+        return proxy(SystemProvider.class, system, (self, method, arguments) -> {
             Object result = method.invoke(system, arguments);
             return result instanceof Cluster cluster
                     ? applyTo(cluster)
@@ -33,7 +36,7 @@ enum HarmlessEdit {
 
     /** Returns a system that ignores its option {@code mutant}. */
     static SystemProvider withoutPlantedBug(SystemProvider system) {
-        return proxy(SystemProvider.class, (self, method, arguments) -> {
+        return proxy(SystemProvider.class, system, (self, method, arguments) -> {
             for (int i = 0; i < method.getParameterCount(); i++) {
                 if (arguments[i] instanceof Options options) {
                     arguments[i] = new SystemSpec(system, List.of(new SystemSpec.Node("n1", null)), options)
@@ -54,7 +57,7 @@ enum HarmlessEdit {
                 simulation.at(0, () -> servers.forEach(server -> delay(simulation, server)));
             }
         };
-        return proxy(Cluster.class, (self, method, arguments) -> {
+        return proxy(Cluster.class, cluster, (self, method, arguments) -> {
             if (method.getName().equals("server") && arguments[0] instanceof Host host) {
                 servers.add(host.self());
                 if (this == EXTRA_DRAW) {
@@ -76,7 +79,10 @@ enum HarmlessEdit {
         }
     }
 
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    private static <T> T proxy(Class<T> type, T target, InvocationHandler handler) {
+        Class<?>[] withHooks = Stream.of(type, SystemHooks.class, ClusterHooks.class)
+                .filter(each -> each.isInstance(target))
+                .toArray(Class<?>[]::new);
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), withHooks, handler));
     }
 }

@@ -57,7 +57,7 @@ final class AssessCommandTest {
         assertEquals(1, outcome.exitCode(), outcome::toString);
 
         JsonNode isolated = JsonMapper.shared().readTree(outcome.out()).at("/situations/2");
-        assertEquals("the leader is cut off", isolated.path("if").asString());
+        assertEquals("the leader is partitioned", isolated.path("if").asString());
         assertEquals("no-confirmed-write-lost failed", isolated.at("/broken/0").asString());
         assertTrue(isolated.path("writesLost").asDouble() > 0, isolated::toString);
         String page = Files.readString(folder.resolve("mine/assess/0x0..0x3/report.html"));

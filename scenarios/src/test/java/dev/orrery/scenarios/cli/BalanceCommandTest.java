@@ -72,7 +72,7 @@ final class BalanceCommandTest {
     @Test
     void aPlannedChangeMovesTheKeysOfItsSlots() throws IOException {
         // redis-cli gives d the slots 0-1364, 5461-6826 and 10923-12287.
-        JsonNode moved = json(TABLE, REDIS + " --then a,b,c,d").get("moved");
+        JsonNode moved = json(TABLE, REDIS + " --then a,b,c,d").at("/changes/0");
         assertEquals("add d 2 7 0.25", row(moved, "change", "keys", "requests", "minimum"));
         assertEquals(List.of("a d 1 1", "c d 1 6"), rows(moved.get("moves"), "from", "to", "keys", "requests"));
     }
@@ -251,7 +251,7 @@ final class BalanceCommandTest {
     void aKeyMovesIfTheAddressOfItsServerChanges(String servers, int moved) throws IOException {
         String backend = "backend u~balance uri~hash-type consistent~";
         JsonNode report = json(UNIFORM, files(backend + "server a h:1~server b h:2", backend + servers));
-        assertEquals(moved, report.at("/moved/keys").asInt());
+        assertEquals(moved, report.at("/changes/0/keys").asInt());
     }
 
     @ParameterizedTest
@@ -276,14 +276,14 @@ final class BalanceCommandTest {
     void anotherSpellingOfAnAddressIsTheSameServer(String before, String after, int moved) throws IOException {
         String upstream = "upstream u { hash $request_uri consistent; server %s; }";
         JsonNode report = json(UNIFORM, files(upstream.formatted(before), upstream.formatted(after)));
-        assertEquals(moved, report.at("/moved/keys").asInt());
+        assertEquals(moved, report.at("/changes/0/keys").asInt());
     }
 
     @ParameterizedTest
     @CsvSource({"h:80, 0", "h:81, 20000"})
     void aListAfterAnUpstreamHasTheSameDefaultPort(String list, int moved) throws IOException {
         JsonNode report = json(UNIFORM, files("upstream u { hash $request_uri; server h; }", list));
-        assertEquals(moved, report.at("/moved/keys").asInt());
+        assertEquals(moved, report.at("/changes/0/keys").asInt());
     }
 
     private String files(String nodes, String then) throws IOException {

@@ -354,7 +354,7 @@ final class CheckCommandTest {
 
         JsonNode document = JsonMapper.shared().readTree(outcome.out());
         assertEquals("orrery-check", document.get("format").asString());
-        assertEquals(1, document.get("v").asInt());
+        assertEquals(2, document.get("v").asInt());
         assertEquals("jepsen-edn", document.get("historyFormat").asString());
         assertEquals("process", document.at("/fields/process").asString());
         assertEquals("key-value", document.get("model").asString());
@@ -568,7 +568,7 @@ final class CheckCommandTest {
                 new Outcome(0, "", ""), orrery("export", file(LEGAL), "--to", "elle-json", "-o", target.toString()));
         assertEquals(0, orrery("check", target.toString()).exitCode());
         Path sessions = folder.resolve("sessions.txt");
-        orrery("export", file(LEGAL), "--to", "polysi-text", "--output", sessions.toString());
+        orrery("export", file(LEGAL), "--to", "polysi-text", "--out", sessions.toString());
         assertEquals(
                 0,
                 orrery("check", sessions.toString(), "--level", "snapshot-isolation")

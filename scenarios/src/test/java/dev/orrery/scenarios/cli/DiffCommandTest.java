@@ -44,7 +44,7 @@ final class DiffCommandTest {
         assertTrue(different.out().contains("\nDIFFERENT  "), different.out());
         assertTrue(different.out().contains("\nLatency\n  all\n    a  p50 "), different.out());
         Outcome json = orrery("diff", run("7"), run("8"), "--json");
-        assertTrue(json.out().startsWith("{\"format\":\"orrery-difference\",\"v\":1,\"same\":"), json.out());
+        assertTrue(json.out().startsWith("{\"format\":\"orrery-difference\",\"v\":2,\"same\":"), json.out());
     }
 
     @Test

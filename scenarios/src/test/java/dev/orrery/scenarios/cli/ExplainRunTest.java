@@ -95,7 +95,7 @@ final class ExplainRunTest {
         assertTrue(
                 explained
                         .out()
-                        .startsWith("{\"format\":\"orrery-explanation\",\"v\":1,\"scenario\":\"brittle-always\""),
+                        .startsWith("{\"format\":\"orrery-explanation\",\"v\":2,\"scenario\":\"brittle-always\""),
                 explained.out());
         assertTrue(explained.out().contains("\"turn\":null"), explained.out());
     }

@@ -65,7 +65,7 @@ final class HashingReportTest {
             }
         }
         String change = common + " -n " + before + " --then " + after;
-        JsonNode moved = json(change).get("moved");
+        JsonNode moved = json(change).at("/changes/0");
         Map<String, Integer> printed = new TreeMap<>();
         place(change).forEach(line -> printed.merge(line[1] + " " + line[2], 1, Integer::sum));
 
@@ -118,7 +118,7 @@ final class HashingReportTest {
     void minimumOfAChangeRespectsTheZones() {
         // b1 goes from a sixth of the replicas to a third.
         assertEquals(
-                1 / 6.0, json(ZONES + RELOCATED).at("/moved/replicaMinimum").asDouble(), 1e-6);
+                1 / 6.0, json(ZONES + RELOCATED).at("/changes/0/replicaMinimum").asDouble(), 1e-6);
     }
 
     @ParameterizedTest
@@ -244,7 +244,7 @@ final class HashingReportTest {
                         .out());
 
         assertEquals(report.at("/nodes/0/share").asDouble(), arcs("ring", "all arcs,.*,a,false"), 1e-4);
-        assertEquals(report.at("/moved/nodes/3/share").asDouble(), arcs("ring-change", "before,.*,true"), 1e-4);
+        assertEquals(report.at("/changes/0/nodes/3/share").asDouble(), arcs("ring-change", "before,.*,true"), 1e-4);
         double excess = 100 * (report.at("/balance/keys/maxOverMean").asDouble() - 1);
         assertEquals(excess, Double.parseDouble(rows("virtual-nodes", "now.*").get(0)[2]), 0.01);
     }

@@ -69,7 +69,7 @@ final class HelpTest {
     void everyCommandCallsThePlaceOfItsOutputOut() {
         commands.forEach((name, command) -> {
             for (OptionSpec option : command.getCommandSpec().options()) {
-                assertTrue(option.hidden() || !Set.of("--output", "--dir").contains(option.longestName()), name);
+                assertTrue(!Set.of("--output", "--dir").contains(option.longestName()), name);
             }
         });
         assertEquals(0, orrery("new", "mine", "--out", folder.toString()).exitCode());

@@ -59,7 +59,7 @@ final class RunMetricsTest {
     @Test
     void jsonHasBoth() throws IOException {
         assertEquals(4.83, json().at("/balance/ownership").asDouble());
-        assertEquals(4_000_000, json().at("/latencyBreakdown/0/parts/network").asLong());
+        assertEquals(4_000_000, json().at("/latencyBreakdown/0/causes/network").asLong());
         assertEquals(json().at("/latency/0/p99"), json().at("/latencyBreakdown/1/total"));
     }
 

@@ -54,7 +54,7 @@ final class ShrinkCommandTest {
         Outcome shrunk = orrery(
                 "shrink", scenario("throw"), "--seed", "7", "--out", file.toString(), "--json", "--budget", "20");
         assertEquals("", shrunk.err());
-        assertTrue(shrunk.out().startsWith("{\"format\":\"orrery-shrunk\",\"v\":1,"), shrunk.out());
+        assertTrue(shrunk.out().startsWith("{\"format\":\"orrery-shrunk\",\"v\":2,"), shrunk.out());
         assertTrue(shrunk.out().contains("\"runs\":20,\"atFixedPoint\":false"), shrunk.out());
         assertTrue(Files.exists(file));
     }

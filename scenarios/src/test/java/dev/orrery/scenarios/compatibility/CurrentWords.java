@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.compatibility;
 
 import dev.orrery.scenarios.cli.CommandLineRun;
+import dev.orrery.scenarios.project.ProjectFiles;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,7 +21,7 @@ final class CurrentWords {
         Set<String> lines = new TreeSet<>();
         CommandLineRun.commands().getSubcommands().values().forEach(command -> addCommand(command, lines));
         JsonNode schema =
-                JsonMapper.shared().readTree(CommandLineRun.orrery("schema").out());
+                JsonMapper.shared().readTree(ProjectFiles.root().resolve("scenarios/orrery-scenario.schema.json"));
         addKeys(schema, schema, "", lines);
         return lines;
     }

@@ -88,6 +88,12 @@ final class ThirdReleaseFilesTest {
     }
 
     @Test
+    void violationInATraceHasTheCurrentNameOfItsCheck() {
+        Outcome diagram = files.succeeds("export", FSYNC, "--to", "perfetto");
+        assertShows("VIOLATION fsynced-data-durable", diagram);
+    }
+
+    @Test
     void historyIsCheckedWithTheChecksOfItsRun() {
         assertShows("fsynced-data-durable is violated", files.run("check", FSYNC + "/history.edn"));
     }

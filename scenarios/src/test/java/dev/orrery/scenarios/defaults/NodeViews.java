@@ -14,6 +14,8 @@ import dev.orrery.sim.node.Clock;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Cluster;
+import dev.orrery.sim.system.ClusterHooks;
+import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import java.io.ByteArrayOutputStream;
 import java.lang.reflect.Proxy;
@@ -23,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A run, and what its nodes saw: messages, timers, crashes, wall clocks and disks. It uses none of the counters from which Orrery decides
@@ -66,7 +69,10 @@ record NodeViews(FinishedRun run, List<String> seen) {
                 .contains(type)) {
             return target;
         }
-        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        Class<?>[] withHooks = Stream.of(type, SystemHooks.class, ClusterHooks.class)
+                .filter(each -> each.isInstance(target))
+                .toArray(Class<?>[]::new);
+        return Proxy.newProxyInstance(type.getClassLoader(), withHooks, (proxy, method, arguments) -> {
             for (int i = 0; i < method.getParameterCount(); i++) {
                 arguments[i] = watch(method.getParameterTypes()[i], arguments[i], seen);
             }

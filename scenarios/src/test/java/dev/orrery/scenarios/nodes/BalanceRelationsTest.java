@@ -52,7 +52,7 @@ final class BalanceRelationsTest {
                         .get("nodes"),
                 new BalanceRun(directory, ZONES, KEYS)
                         .json((options + " --then=" + next).split(" ", -1))
-                        .at("/moved/nodes"));
+                        .at("/changes/0/nodes"));
     }
 
     @ParameterizedTest

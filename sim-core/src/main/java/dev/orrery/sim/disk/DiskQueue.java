@@ -88,11 +88,6 @@ final class DiskQueue {
         }
     }
 
-    /** Returns the time in nanoseconds after which all pending operations have ended; {@link Long#MAX_VALUE} while the disk is stalled. */
-    long busyNanos() {
-        return stalled ? Long.MAX_VALUE : Math.max(0, freeAt - port.now());
-    }
-
     void stall() {
         dropEnded();
         faults.delayed += waiting.size();

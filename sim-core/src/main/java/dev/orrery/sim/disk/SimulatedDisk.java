@@ -121,10 +121,6 @@ public final class SimulatedDisk {
         }
     }
 
-    long busyNanos() {
-        return open == null ? 0 : open.queue().busyNanos();
-    }
-
     void speedUp() {
         if (open != null) {
             open.queue().speedUp();

@@ -43,7 +43,7 @@ public final class Node {
     Backlog backlog;
 
     /** The listeners for crash points; null if there are none. */
-    private @Nullable List<CrashPointListener> listeners;
+    private @Nullable List<CrashPoints> listeners;
 
     private @Nullable SimulatedDisk disk;
     private @Nullable RandomStream random;
@@ -206,17 +206,17 @@ public final class Node {
     }
 
     /** Adds a listener for crash points. */
-    public void attend(CrashPointListener listener) {
-        List<CrashPointListener> before = listeners == null ? List.of() : listeners;
-        List<CrashPointListener> after = new ArrayList<>(before);
+    public void attend(CrashPoints listener) {
+        List<CrashPoints> before = listeners == null ? List.of() : listeners;
+        List<CrashPoints> after = new ArrayList<>(before);
         after.add(listener);
         listeners = after;
     }
 
     /** Removes a listener that equals this one. */
-    public void disregard(CrashPointListener listener) {
+    public void disregard(CrashPoints listener) {
         if (listeners != null) {
-            List<CrashPointListener> after = new ArrayList<>(listeners);
+            List<CrashPoints> after = new ArrayList<>(listeners);
             after.remove(listener);
             listeners = after.isEmpty() ? null : after;
         }
@@ -225,7 +225,7 @@ public final class Node {
     /** Notifies the listeners before a message is sent. A listener may crash the node. */
     void sending(Incarnation sender) {
         if (listeners != null) {
-            for (CrashPointListener listener : listeners) {
+            for (CrashPoints listener : listeners) {
                 if (!sender.isOver()) {
                     listener.sending(id);
                 }
@@ -236,7 +236,7 @@ public final class Node {
     /** Notifies the listeners after a write was issued. */
     void wrote() {
         if (listeners != null) {
-            for (CrashPointListener listener : listeners) {
+            for (CrashPoints listener : listeners) {
                 listener.wrote(id);
             }
         }

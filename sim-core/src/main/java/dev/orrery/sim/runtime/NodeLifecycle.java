@@ -155,7 +155,7 @@ public final class NodeLifecycle {
     /**
      * Ends a process by its own wish, and boots the node again after a delay unless it is taken down or booted before.
      *
-     * @param program returns the record of an exit at a time; null if the process is no hosted program
+     * @param program creates the record of the exit from its time, or returns null unless the process is a hosted program
      */
     void exit(Node node, long restartNanos, LongFunction<@Nullable ProcessExit> program) {
         ProcessExit exit = program.apply(loop.now());
@@ -171,7 +171,6 @@ public final class NodeLifecycle {
                 return;
             }
         } else {
-
             end(node, "exit", /* isMachineUp= */ true);
             node.crashDisk(CrashPolicy.KEEP);
             touch("exit", node);

@@ -3,12 +3,15 @@ package dev.orrery.sim.system;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import dev.orrery.sim.Observer;
+import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Disagreement;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.apiguardian.api.API;
 
 /** An instance of a system for one run. It creates the system's processes, and provides data for checks and reports after the run. */
@@ -19,6 +22,14 @@ public interface Cluster {
 
     /** Creates the client library for a client. Called at each boot. */
     Client client(Host host);
+
+    /**
+     * Returns further nodes that the servers use, such as a database, by name. Their node indices follow the initial servers' indices, and
+     * faults do not target them. By default there are none.
+     */
+    default Map<String, ProcessFactory> services() {
+        return Collections.emptyMap();
+    }
 
     /**
      * Returns whether a node that is no server takes part in the protocol, as a lock's

@@ -1,7 +1,6 @@
 package dev.orrery.sim.system;
 
 import dev.orrery.sim.Observer;
-import dev.orrery.sim.ProcessFactory;
 import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.driver.Driver;
@@ -18,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The internal extensions of a {@link Cluster}, with which the bundled systems add services, and provide data for reports. */
+/** The internal extensions of a {@link Cluster}, with which the bundled systems support drivers, describe their membership, and provide data for reports. */
 public interface ClusterHooks {
     /** The defaults of all hooks. */
     ClusterHooks DEFAULTS = new ClusterHooks() {};
@@ -34,14 +33,6 @@ public interface ClusterHooks {
      */
     default @Nullable Client client(Host host, Driver driver) {
         return null;
-    }
-
-    /**
-     * Returns the services that the servers use, by node name. Their node indices follow the initial servers' indices, and faults target
-     * only the {@link SystemHooks#fallibleServices}. By default there are none.
-     */
-    default Map<String, ProcessFactory> services() {
-        return Collections.emptyMap();
     }
 
     /**

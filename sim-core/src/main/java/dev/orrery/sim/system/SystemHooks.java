@@ -176,7 +176,7 @@ public interface SystemHooks {
     }
 
     /**
-     * Returns the names of the {@link ClusterHooks#services} that can fail, such as a lock service. Faults can target them by name, and a partition
+     * Returns the names of the {@link Cluster#services} that can fail, such as a lock service. Faults can target them by name, and a partition
      * separates them from the servers that it isolates. By default there are none.
      *
      * @param servers initial number of servers, at least 1

@@ -59,11 +59,6 @@ public sealed interface Load {
             }
         }
 
-        /** Creates an open loop whose operations arrive one at a time. */
-        public Open(int clients, Arrival arrival, List<Stage> stages) {
-            this(clients, arrival, stages, false, false, false);
-        }
-
         /** Returns this load as an elastic load that starts with the same clients. */
         public Open elastic() {
             return new Open(clients, arrival, stages, inPairs, isShared, true);

@@ -129,7 +129,7 @@ final class ClientsTest {
     }
 
     private static Load open(int clients, Arrival arrival, Stage... stages) {
-        return new Load.Open(clients, arrival, List.of(stages));
+        return new Load.Open(clients, arrival, List.of(stages), false, false, false);
     }
 
     /** Returns the maximum number of operations in progress at the same time. */
@@ -247,8 +247,9 @@ final class ClientsTest {
 
     @Test
     void restartsOfAClientDoNotDelayItsArrivals() {
-        Clients clients =
-                clients(new Load.Open(1, Arrival.CONSTANT, List.of(new Stage(Rate.parse("1/s"), SECOND))), "read");
+        Clients clients = clients(
+                new Load.Open(1, Arrival.CONSTANT, List.of(new Stage(Rate.parse("1/s"), SECOND)), false, false, false),
+                "read");
         for (long at = 100 * MS; at < 600 * MS; at += 10 * MS) {
             simulation.at(at, () -> {
                 simulation.kill(clients.ids().get(0), CrashPolicy.KEEP);

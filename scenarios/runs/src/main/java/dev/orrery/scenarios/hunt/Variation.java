@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Draws a variation of a scenario: other faults, size, load and network, and other values of options that the scenario does not set.
  *
  * <p>Faults that cause permanent damage are omitted. Instead, one server dies permanently in a fifth of the variations. A system declares its
- * limits with {@code SystemProvider.tolerates}, {@code SystemProvider.survivesLossOf} and {@code Option.varied}.
+ * limits with {@code SystemHooks.tolerates}, {@code SystemHooks.survivesLossOf} and {@code Option.varied}.
  */
 public final class Variation {
     /** The number of variations to draw until one is valid. */

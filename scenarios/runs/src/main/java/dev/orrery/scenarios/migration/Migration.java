@@ -9,12 +9,18 @@ import java.util.regex.Pattern;
 /** The entry to the conversions, with one method for each kind of stored data. Current data passes unchanged. */
 public final class Migration {
     private static final Pattern INVOCATION = Pattern.compile("(\\S+ \\S+) asks for (.*?)(?:, null)?");
+    private static final Pattern VIOLATED = Pattern.compile("(?<=^\"prop\":\")[a-z-]+(?=\")");
 
     private Migration() {}
 
     /** Returns the current name of a check in a stored case, history or trace. */
     public static String check(String name) {
         return StoredNames.check(name);
+    }
+
+    /** Returns the fields of a violation in a trace, as JSON, with the current name of its check. */
+    public static String violation(String fields) {
+        return VIOLATED.matcher(fields).replaceFirst(name -> check(name.group()));
     }
 
     /** Returns a JSON document in the current format. */

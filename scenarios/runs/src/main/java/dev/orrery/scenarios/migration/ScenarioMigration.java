@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The conversion of a scenario. Its text has no format version, so the names of checks are converted in every scenario. */
+/** The conversion of a scenario. Its text has no format version, so check names and flags are converted in every scenario. */
 final class ScenarioMigration {
     private ScenarioMigration() {}
 
@@ -22,6 +22,8 @@ final class ScenarioMigration {
         }
         if (defaults == ReleaseDefaults.UNTIL_0_4) {
             scenario = changed(scenario, "workload", ScenarioMigration::withFiveClients);
+        }
+        if (stored.texts("system", "name").stream().anyMatch(name -> name.startsWith("real-etcd"))) {
             scenario = changed(scenario, "system.options.flags", ScenarioMigration::withoutCommas);
         }
         return scenario;

@@ -75,7 +75,7 @@ final class MigrationTest {
             UNTIL_0_5 | test: ./test.sh | test.run | ./test.sh
             UNTIL_0_5 | test: {run: x, reaches-all-sides: true} | test.reaches-all-sides | true
             UNTIL_0_6 | test: ./test.sh | test.reaches-all-sides | ''
-            UNTIL_0_4 | system: {options: {flags: "--cors=a,b, --debug"}} | system.options.flags | --cors=a,b --debug
+            CURRENT | system: {name: real-etcd, options: {flags: "--cors=a,b, --debug"}} | system.options.flags | --cors=a,b --debug
             CURRENT | checks: [joint-ends, linearizable] | checks | joint-consensus-completes linearizable
             CURRENT | expect: copies-last | expect | replicas-durable
             """)

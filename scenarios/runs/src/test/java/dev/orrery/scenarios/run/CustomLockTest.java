@@ -16,13 +16,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A lock that overrides neither {@code lockStep} nor {@code lockRetryNanos}, like those written for 0.4.0, with seed 1. */
+/** A lock that implements only the API, like a user's lock, with seed 1. */
 final class CustomLockTest {
     private static SystemProvider withoutDeclarations(SystemProvider lock) {
-        InvocationHandler handler = (proxy, method, arguments) ->
-                List.of("lockStep", "lockRetryNanos").contains(method.getName())
-                        ? InvocationHandler.invokeDefault(proxy, method, arguments)
-                        : method.invoke(lock, arguments);
+        InvocationHandler handler = (proxy, method, arguments) -> method.invoke(lock, arguments);
         return (SystemProvider) Proxy.newProxyInstance(
                 SystemProvider.class.getClassLoader(), new Class<?>[] {SystemProvider.class}, handler);
     }

@@ -409,7 +409,7 @@ class DueRequestsTest {
                                 .balance())
                         .changes()
                         .get(0)
-                        .name());
+                        .label());
     }
 
     /** The holder works until the given length is over, and then waits for the dead resource until the run ends at 10 s. */

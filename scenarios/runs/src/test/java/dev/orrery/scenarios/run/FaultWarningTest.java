@@ -114,7 +114,7 @@ final class FaultWarningTest {
     }
 
     private static List<String> warnings(String system, String faults, String more) throws IOException {
-        return run(system, faults, more).warnings().stream()
+        return run(system, faults, more).warnings(FaultWarning.Topic.FAULT).stream()
                 .map(FaultWarning::text)
                 .toList();
     }

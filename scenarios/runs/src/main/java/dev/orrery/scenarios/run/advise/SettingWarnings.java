@@ -181,7 +181,7 @@ final class SettingWarnings {
         if (scenario.network().distances().isEmpty()) {
             return Optional.empty();
         }
-        Set<String> services = setup.hooks().services().keySet();
+        Set<String> services = setup.cluster().services().keySet();
         return setup.simulation().nodes().stream()
                 .filter(node ->
                         services.contains(node.name()) && setup.cluster().takesPart(node))

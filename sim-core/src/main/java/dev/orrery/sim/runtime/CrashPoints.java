@@ -1,10 +1,10 @@
-package dev.orrery.sim;
+package dev.orrery.sim.runtime;
 
 import dev.orrery.sim.node.NodeId;
 
 /**
  * A listener for crash points, where a crash of a node does the most harm: before it sends a message, and after it issues a write. The listener may
- * kill the node immediately. Register it with {@link Simulation#attend}.
+ * kill the node immediately. Register it with {@code Simulation.attend}.
  */
 public interface CrashPoints {
     /** Called before a node sends a message. If the node is killed now, neither this message nor the handler's later messages are sent. */
