@@ -166,7 +166,9 @@ final class OfferedLoadTest {
     @CsvSource({"0.4.0", "0.5.0", "0.6.0", "0.7.0"})
     void writtenScenarioKeepsTheDefaultsOfItsRelease(String version) {
         Scenario stored = DefaultsTest.valid(ReleaseDefaults.mark(RAFT, version));
-        assertEquals(stored, DefaultsTest.valid(ScenarioWriter.write(stored)));
+        assertEquals(
+                stored,
+                ScenarioReader.read("written", ScenarioWriter.write(stored)).scenario());
     }
 
     @Test
