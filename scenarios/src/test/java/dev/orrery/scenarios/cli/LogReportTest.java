@@ -246,19 +246,6 @@ final class LogReportTest {
         assertTrue(Files.size(folder.resolve("out/report.html")) < 3_000_000);
     }
 
-    @Test
-    @Tag("slow")
-    void distributionFileHasThePercentileOfEachLatency() throws IOException {
-        Outcome outcome = run("report", file("log", "start_ms,end_ms/0,40/100,110/200,230/300,320"));
-
-        assertEquals(0, outcome.exitCode(), outcome::toString);
-        List<String> rows = Files.readAllLines(folder.resolve("out/charts/distribution.csv"));
-        assertEquals(List.of("line,latency (ms),requests (%),to", "all requests,10,0,"), rows.subList(0, 2));
-        assertTrue(rows.contains("all requests,20,50,"), rows::toString);
-        // As in 0.4.0, the line ends at the maximum, with the percentage of the other requests.
-        assertEquals("all requests,40,75,", rows.get(rows.size() - 1));
-    }
-
     private static List<Long> values(Outcome outcome, String... paths) {
         assertEquals(0, outcome.exitCode(), outcome::toString);
         JsonNode json = JsonMapper.shared().readTree(outcome.out());

@@ -48,7 +48,7 @@ final class SystemFacts {
 
     private static List<Invocation> operations(Scenario scenario) {
         List<String> served = scenario.system().provider().operations();
-        return scenario.workload().provider().plannable().stream()
+        return scenario.workload().hooks().plannable().stream()
                 .filter(operation -> served.contains(operation.f()))
                 .toList();
     }
