@@ -304,8 +304,8 @@ final class AlgorithmTest {
         return hashes;
     }
 
-    private static long movedKeys(Placement before, Placement after, long[] hashes) {
-        return LongStream.of(hashes)
+    private static int movedKeys(Placement before, Placement after, long[] hashes) {
+        return (int) LongStream.of(hashes)
                 .filter(hash ->
                         !before.owner(hash).name().equals(after.owner(hash).name()))
                 .count();

@@ -86,11 +86,10 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
             return Optional.of(violation(subject, run, whole, signature.get(), failed.get()));
         } else if (signature.isPresent()) {
 
-            return Optional.of(missedThresholds(subject, run, signature.get(), missed(subject, result)));
+            return Optional.of(missedThresholds(run, signature.get(), missed(subject, result)));
         }
         return halfOfTheWorst(result, run.origin())
-                .map(limit -> missedThresholds(
-                        subject, run, new Signature(limit.metric().name(), ""), List.of(limit)))
+                .map(limit -> missedThresholds(run, new Signature(limit.metric().name(), ""), List.of(limit)))
                 .or(() -> refusals(run, subject.scenario().system().hooks().errors()));
     }
 
@@ -165,8 +164,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
     }
 
     /** Explains missed thresholds by their values without each fault, and the first threshold by the requests that waited. */
-    private Explanation missedThresholds(
-            Subject subject, FinishedRun run, Signature signature, List<Threshold> limits) {
+    private Explanation missedThresholds(FinishedRun run, Signature signature, List<Threshold> limits) {
         RunResult result = run.result();
         List<Threshold> missed =
                 limits.stream().map(limit -> duringTheOutage(limit, run)).toList();
