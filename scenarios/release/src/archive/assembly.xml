@@ -55,6 +55,8 @@
         <include>scenarios/programs/src/test/doors.txt</include>
         <include>sim-core/src/test/java/dev/orrery/sim/ReadmeTourTest.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/language/keys/ScenarioReader.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/migration/Migration.java</include>
+        <include>scenarios/acceptance/api.txt</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/Runs.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/observe/ReportKeeper.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/play/WorkloadRun.java</include>
