@@ -97,7 +97,7 @@ final class VerdictSection {
             if (threshold.verdict() != Verdict.PASS) {
                 page.check(threshold.verdict(), measured);
             } else {
-                RunCaveats.ofThreshold(result, threshold)
+                RunCaveats.ofThreshold(threshold.name(), result.requests().counts())
                         .ifPresent(caveat -> page.paragraph(measured + ", but " + caveat + "."));
             }
         }
@@ -109,7 +109,7 @@ final class VerdictSection {
         if (warnings.size() > MAX_WARNINGS) {
             page.note("result.json lists all " + Format.count(warnings.size(), "warning") + ".");
         }
-        RunCaveats.ofFinalOutage(result).ifPresent(page::warning);
+
         if (!result.capacity().remark().isEmpty()) {
             page.paragraph("Load: " + result.capacity().remark() + ".");
         }

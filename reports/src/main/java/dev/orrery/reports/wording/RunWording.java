@@ -34,9 +34,7 @@ public final class RunWording {
     public static String passedChecks(List<CheckVerdict> checks) {
         long passed = checks.stream().filter(CheckVerdict::isPassed).count();
         long untested = checks.size() - passed;
-        return passed == 0
-                ? "but no check was exercised"
-                : Format.count(passed, "check") + (untested == 0 ? "" : " (" + untested + " more not exercised)");
+        return Format.count(passed, "check") + (untested == 0 ? "" : " (" + untested + " more not exercised)");
     }
 
     /** Returns an addition to the verdict, so that a run with an outage does not look like one without. */
@@ -44,18 +42,21 @@ public final class RunWording {
         if (result.lock() instanceof JobRuns job && job.missed() > 0) {
             return ", " + Format.count(job.missed(), "missed period");
         }
-        List<Outage> all = ZoneOutages.andOverall(result);
-        boolean endsInOutage =
-                all.stream().anyMatch(each -> each.to() == result.extent().virtualNanos());
+        List<Outage> all = Stream.concat(
+                        result.outages().stream(),
+                        result.zones().stream().flatMap(zone -> ZoneOutages.in(result, zone.zone())))
+                .toList();
+
         String outage = all.stream()
                 .max(Comparator.comparingLong(Outage::length))
                 .map(longest -> ", unavailable for "
-                        + (endsInOutage
+                        + (longest.to() == result.extent().virtualNanos()
                                         || result.impact()
                                                 .outage(longest.length())
                                                 .atLeast()
                                 ? "at least "
-                                : "up to ") + Durations.brief(longest.length())
+                                : "up to ")
+                        + Durations.brief(longest.length())
                         + (longest.isTotal() ? "" : " (" + longest.scope() + ")"))
                 .orElse("");
         return outage

@@ -45,7 +45,7 @@ final class FailureText {
     static List<String> violations(RunResult result) {
         List<String> text = new ArrayList<>();
         for (CheckVerdict check : result.checks()) {
-            if (check.verdict() == result.outcome().verdict() && check.notExercised() == null) {
+            if (check.verdict() == result.outcome().verdict()) {
                 text.add("  " + check.name() + (check.at() == null ? "" : " at " + Durations.format(check.at())) + ":");
                 check.message().lines().limit(MAX_LINES).forEach(line -> text.add("    " + line));
                 if (check.message().lines().count() > MAX_LINES) {

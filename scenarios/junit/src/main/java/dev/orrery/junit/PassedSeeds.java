@@ -6,10 +6,10 @@ import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
 import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.SeedCounts;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RunFindings;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
@@ -70,9 +70,8 @@ final class PassedSeeds {
     synchronized void add(Trial trial, @Nullable AssertionError idleError) {
         if (idleError != null) {
             cutShort++;
-            RunOutcome outcome =
-                    Objects.requireNonNull(trial.last()).run().result().outcome();
-            inconclusive += outcome.verdict() == Verdict.INCONCLUSIVE ? 1 : 0;
+            RunResult last = Objects.requireNonNull(trial.last()).run().result();
+            inconclusive += last.amongSeeds() == Verdict.INCONCLUSIVE ? 1 : 0;
             idle.put(trial.seed().brief(), String.valueOf(idleError.getMessage()));
         }
         if (seeds++ == 0) {
@@ -110,7 +109,8 @@ final class PassedSeeds {
                         /* brokenChecks= */ 0,
                         seeds - idle.size(),
                         hasAllSeeds ? neverSeen(goals) : List.of(),
-                        neverSeen(successes))
+                        neverSeen(successes),
+                        warnings.omitted(runs))
                 .judge(Verdict.FAIL);
         if (judgement.verdict() != Verdict.PASS) {
             throw new AssertionError(String.join("; ", judgement.reasons())
@@ -134,7 +134,7 @@ final class PassedSeeds {
         runs++;
 
         run.result().goals().forEach(goal -> goals.merge(goal.name(), goal.seen(), Long::sum));
-        warnings.add(new RunFindings(run).all(), run.result().source().seed());
+        warnings.add(run.result().findings(), run.result().source().seed());
         reached.addAll(run.reached());
         virtualNanos += run.result().extent().virtualNanos();
         for (CounterFigure counter : run.result().metrics().counters()) {
@@ -177,7 +177,7 @@ final class PassedSeeds {
                 lines.add("  with the other seeds, the rest of the test was skipped");
             }
         } else if (!idle.isEmpty()) {
-            lines.add("  " + Counted.of(idle.size(), "variation") + " tested nothing");
+            lines.add("  " + Counted.of(idle.size(), isHunt ? "variation" : "seed") + " tested nothing");
         }
         if (canHunt && !isHunt && expect.equals(RunOutcome.PASS)) {
             lines.add(String.format(

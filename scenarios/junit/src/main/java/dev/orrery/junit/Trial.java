@@ -409,6 +409,7 @@ public final class Trial {
             }
         } catch (AssertionError failed) {
             boolean needsOnlySomeSeeds = subject.scenario().hunt()
+                    || run.result().hasOnlyOmissions()
                     || subject.scenario().expectedFailure().isPresent();
             idleError = needsOnlySomeSeeds
                             && outcome.verdict() != Verdict.FAIL

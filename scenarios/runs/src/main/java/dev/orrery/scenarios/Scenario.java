@@ -29,6 +29,7 @@ import java.util.function.Consumer;
  * @param workload the operations of the clients
  * @param faults the faults, with the nemesis and the heal
  * @param checks the properties to check
+ * @param listedChecks the names of the checks that the author listed; empty if the scenario has the default checks
  * @param goals events of the system that must occur in at least one run of a sweep
  * @param thresholds the limits for measured values, such as latencies
  * @param expectedFailure the check that must fail, for a known bug; empty if all checks must pass
@@ -50,6 +51,7 @@ public record Scenario(
         WorkloadSpec workload,
         FaultPlan faults,
         List<Check> checks,
+        List<String> listedChecks,
         List<String> goals,
         List<Threshold> thresholds,
         Optional<String> expectedFailure,
@@ -63,6 +65,7 @@ public record Scenario(
     public Scenario {
         workload = schedule.equals(Schedule.TIME) ? workload : workload.withFixedClients();
         checks = List.copyOf(checks);
+        listedChecks = List.copyOf(listedChecks);
         goals = List.copyOf(goals);
         thresholds = List.copyOf(thresholds);
     }
@@ -168,6 +171,7 @@ public record Scenario(
                 copy.workload,
                 copy.faults,
                 copy.checks,
+                listedChecks,
                 copy.goals,
                 copy.thresholds,
                 copy.expectedFailure,

@@ -30,6 +30,19 @@ public enum StandingCheck {
                     + " affected the node or a node that it communicates with, and ended at most 3s earlier. Only a corrupted disk"
                     + " explains a segmentation fault. The check is inconclusive if the programs do not start, because the run has then"
                     + " not tested what the scenario describes. nodes.log has the programs' output."),
+    /** Is reported only if it is inconclusive. */
+    FAULTS_FIRE(
+            "faults-fire",
+            "Each planned fault fires, and each message under 'network.deliveries' is sent. Otherwise the run is inconclusive. In a sweep,"
+                    + " it is enough that each of them occurs in some seed. It is reported only if it is inconclusive."),
+
+    /** Is reported only if it is inconclusive. */
+    WORKS_AT_THE_END(
+            "works-at-the-end",
+            "The run does not end in an outage longer than 'workload.timeout', for all requests or for some keys or clients, nor with"
+                    + " several leaders after all faults have ended. Otherwise it is inconclusive, unless a threshold allows that end,"
+                    + " such as unavailable: \"> 1s\". It is reported only if it is inconclusive, and does not apply to a hunt."),
+
     /** Runs always, and is reported only if it fails. */
     NO_EXCEPTION(
             "no-exception",
@@ -54,6 +67,11 @@ public enum StandingCheck {
             }
         }
         return null;
+    }
+
+    /** Returns whether a check can only cast doubt on a pass. It never fails, and a result lists it only if it is inconclusive. */
+    public static boolean isDoubt(String name) {
+        return name.equals(FAULTS_FIRE.text) || name.equals(WORKS_AT_THE_END.text);
     }
 
     /** Returns the name in scenarios and results. */

@@ -17,7 +17,6 @@ import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request;
-import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,11 +81,9 @@ public record Sample(
                 && writes.ledger().sent().stream().noneMatch(Request::succeeded);
         return Optional.of(new Sample(
                 seed,
-                result.outcome().amongSeeds(),
+                result.amongSeeds(),
                 outage,
-                Stream.of(requests, writes)
-                        .anyMatch(some -> some.isLongestOutageOpen(
-                                subject.scenario().workload().timeout())),
+                Stream.of(requests, writes).anyMatch(MeasuredRequests::isLongestOutageOpen),
                 outage >= LAST_MOMENTS && isUnavailableAt(mode.faultEnd(), requests, writes),
                 lacksWrites
                         ? Double.NaN
@@ -104,7 +101,9 @@ public record Sample(
     }
 
     private static double value(MetricValues metrics, Metric metric) {
-        return metrics.value(metric).map(BigDecimal::doubleValue).orElse(Double.NaN);
+        return metrics.measured(metric)
+                .map(found -> found.value().doubleValue())
+                .orElse(Double.NaN);
     }
 
     /** Returns whether a key of {@link #violations} proves that a write was lost. */

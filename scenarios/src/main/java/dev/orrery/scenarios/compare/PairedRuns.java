@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.compare;
 
 import dev.orrery.scenarios.result.RunOutcome;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
@@ -59,17 +60,17 @@ public final class PairedRuns {
                 RunOptions options =
                         RunOptions.LEAN.keepGoing(true).observer(notes).progress(untilUnwanted);
                 FinishedRun run = Runs.run(variant.subject(), seed, options);
-                RunOutcome outcome = run.result().outcome();
+                RunResult result = run.result();
+                RunOutcome outcome = result.outcome();
                 if (!outcome.interrupted() && !outcome.expected() && Signature.fails(run.result(), outcome.expect())) {
                     // A plain run may stop at the expected failure, before anything else fails.
-                    outcome = Runs.run(variant.subject(), seed, RunOptions.LEAN.progress(untilUnwanted))
-                            .result()
-                            .outcome();
+                    result = Runs.run(variant.subject(), seed, RunOptions.LEAN.progress(untilUnwanted))
+                            .result();
                 }
-                if (outcome.interrupted()) {
+                if (result.outcome().interrupted()) {
                     return;
                 }
-                found.add(RunFigures.of(run, notes, outcome.amongSeeds()));
+                found.add(RunFigures.of(run, notes, result.amongSeeds()));
                 ledgers.add(run.broken() == null ? run.measured().requests().ledger() : null);
             } catch (SetupException sameForEverySeed) {
                 throw sameForEverySeed;

@@ -189,7 +189,7 @@ final class SweepPage {
         for (Summary.Threshold row : summary.thresholds()) {
             page.check(row.verdict(), row.name() + ": " + row.words());
             if (row.missed() == 0) {
-                RunCaveats.ofSweptThreshold(row.name(), summary.requests()).ifPresent(page::note);
+                RunCaveats.ofThreshold(row.name(), summary.requests()).ifPresent(page::note);
             }
         }
         new HtmlTable<>(summary.plan().goals())

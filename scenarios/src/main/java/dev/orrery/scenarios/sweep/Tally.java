@@ -11,7 +11,6 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.RunFindings;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.Comparator;
@@ -105,7 +104,8 @@ public final class Tally {
         RunResult result = run.result();
         long seed = result.source().seed().value();
         long length = result.extent().events();
-        Verdict verdict = result.outcome().verdict();
+        Verdict verdict =
+                result.hasOnlyOmissions() ? Verdict.PASS : result.outcome().verdict();
         add(new Sums(
                 verdict == Verdict.PASS ? 1 : 0,
                 verdict == Verdict.FAIL && result.outcome().expected() ? 1 : 0,
@@ -123,7 +123,7 @@ public final class Tally {
             doubts.seeds.add(seed);
         }
         for (CheckVerdict check : result.checks()) {
-            if (check.verdict() != Verdict.INCONCLUSIVE) {
+            if (check.verdict() != Verdict.INCONCLUSIVE || result.notExercised().contains(check)) {
                 // A check that only counts violations has one run's counts in its own reason.
                 String reason = check.notExercised();
                 addExercise(
@@ -138,7 +138,7 @@ public final class Tally {
         }
         for (RunResult.Threshold threshold : result.thresholds()) {
             thresholds.add(threshold, result.details(), seed);
-            if (threshold.verdict() != Verdict.INCONCLUSIVE) {
+            if (threshold.verdict() != Verdict.INCONCLUSIVE || threshold.notExercised() != null) {
                 addExercise(threshold.name(), Objects.requireNonNullElse(threshold.notExercised(), EXERCISED));
             }
         }
@@ -147,7 +147,7 @@ public final class Tally {
                         .map(fault -> fault.planned().fault().kind())
                         .toList(),
                 verdict == Verdict.FAIL);
-        faultWarnings.add(new RunFindings(run).all(), result.source().seed());
+        faultWarnings.add(result.findings(), result.source().seed());
         untested += verdict == Verdict.PASS && run.isUntested() ? 1 : 0;
         impact.add(run, seed);
         this.situations.add(seed, situations);
@@ -171,12 +171,12 @@ public final class Tally {
         long length = result.extent().events();
         String reason = result.outcome().reason();
         String example = result.thresholds().stream()
-                .filter(limit -> limit.verdict() == Verdict.INCONCLUSIVE)
+                .filter(limit -> limit.verdict() == Verdict.INCONCLUSIVE && limit.notExercised() == null)
                 .map(limit -> limit.name() + ": " + limit.value())
                 .findFirst()
                 .orElse(reason);
         return result.checks().stream()
-                .filter(check -> check.verdict() == Verdict.INCONCLUSIVE)
+                .filter(check -> check.verdict() == Verdict.INCONCLUSIVE && check.notExercised() == null)
                 .min(Comparator.comparing(check -> !brokenChecks.contains(check.name())))
                 .map(check -> Group.of(Signature.of(check, result.system()), seed, check.message(), length))
                 .orElseGet(() -> Group.of(new Signature(RUN, reason), seed, example, length));

@@ -48,6 +48,7 @@ final class Compressed {
                 compressed.workload(scenario.workload()),
                 compressed.plan(scenario.faults()),
                 scenario.checks(),
+                scenario.listedChecks(),
                 scenario.goals(),
                 scenario.thresholds(),
                 scenario.expectedFailure(),

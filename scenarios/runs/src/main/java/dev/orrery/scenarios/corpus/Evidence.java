@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.corpus;
 
 import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
@@ -38,8 +39,14 @@ enum Evidence {
         RunResult result = run.result();
         if (Signature.of(result).isPresent()) {
             return Signature.fails(result, check) ? FAILED : OTHER_FAILURE;
-        } else if (result.outcome().verdict() != Verdict.PASS) {
-            return INCONCLUSIVE;
+        } else if (result.amongSeeds() != Verdict.PASS) {
+            boolean isOnlyStalled = result.operations().ok() > 0
+                    && result.checks().stream()
+                            .filter(each -> each.verdict() == Verdict.INCONCLUSIVE && each.notExercised() == null)
+                            .map(CheckVerdict::name)
+                            .toList()
+                            .equals(List.of(StandingCheck.WORKS_AT_THE_END.text()));
+            return isOnlyStalled ? STALLED : INCONCLUSIVE;
         } else if (result.thresholds().stream()
                 .anyMatch(limit -> limit.name().equals(check) && limit.notExercised() == null)) {
             // A threshold itself says which outages are acceptable.

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.explain;
 
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Outage;
@@ -7,7 +8,6 @@ import dev.orrery.scenarios.result.RunDetails;
 import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.measure.MetricValues;
-import dev.orrery.scenarios.run.observe.NoteRecorder;
 import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.LatencyDistribution;
@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The choice of the requests that explain a missed threshold. */
@@ -26,12 +27,22 @@ final class ThresholdEvidence {
     private ThresholdEvidence() {}
 
     /** Returns the waits that explain a missed threshold, in the zone and the period that it covers. */
-    static SlowOperations of(Threshold threshold, FinishedRun run, @Nullable Ablation ablation) {
-        Threshold.Part part = threshold.metric().part();
-        RequestLedger ledger = run.measured()
-                .metrics(new NoteRecorder())
-                .requests(threshold.metric())
-                .ledger();
+    static SlowOperations of(Threshold missed, FinishedRun run, @Nullable Ablation ablation) {
+        MetricValues metrics = run.measured().metrics();
+        Metric limited = missed.metric();
+        String zone = run.result().thresholds().stream()
+                .filter(each -> each.name().equals(limited.label()))
+                .flatMap(each -> Stream.ofNullable(each.zone()))
+                .findFirst()
+                .orElse(limited.part().zone());
+        Threshold.Part part =
+                new Threshold.Part(zone, limited.part().from(), limited.part().until());
+        Threshold threshold = missed.on(new Metric(
+                limited.name(),
+                limited.kind(),
+                limited.kind().isLatency() ? metrics.operation(limited) : limited.f(),
+                part));
+        RequestLedger ledger = metrics.requests(threshold.metric()).ledger();
         List<Request> requests = worst(threshold, ledger, run, ablation);
         List<Outage> outages = part.zone().isEmpty()
                 ? run.result().outages()
@@ -57,7 +68,7 @@ final class ThresholdEvidence {
         } else {
             cause = mainCause(outages, requests);
         }
-        return cause.filter(outage -> threshold.metric().f().equals(Threshold.ALL_OPERATIONS))
+        return cause.filter(outage -> limited.f().equals(Threshold.ALL_OPERATIONS))
                 .map(outage -> SlowOperations.during(outage, run))
                 .orElseGet(() -> SlowOperations.ofAll(
                         run, operation -> requests.stream().anyMatch(request -> request.index() == operation.index())));

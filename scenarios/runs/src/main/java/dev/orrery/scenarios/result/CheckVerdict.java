@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param at the virtual time of the violation in nanoseconds; null if there is no violation or it has no specific time
  * @param operations the indices of the operations in the message, starting with the offending operation
  * @param certificate the proof that the history is linearizable, or that it is not; null for all other checks
- * @param notExercised the reason why a passing check was not exercised by the run; null if it was exercised, and for other verdicts
+ * @param notExercised the reason why the run did not exercise the check; null if it did. A check that the scenario lists is then inconclusive
  * @param step the step that shows the violation, as explanations, traces and the viewer number it; null if it is unknown
  */
 @API(status = STABLE, since = "0.3.0")

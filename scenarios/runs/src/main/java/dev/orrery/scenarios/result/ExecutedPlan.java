@@ -3,6 +3,7 @@ package dev.orrery.scenarios.result;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,9 +34,14 @@ public record ExecutedPlan(
         this(steps, yaml, neverFired, heldBack, List.of());
     }
 
-    /** Returns the same plan with these warnings. */
-    public ExecutedPlan withWarnings(List<FaultWarning> faultWarnings) {
-        return new ExecutedPlan(steps, yaml, neverFired, heldBack, faultWarnings);
+    /** Returns the same plan with further warnings before its own. */
+    public ExecutedPlan withWarnings(List<FaultWarning> further) {
+        return new ExecutedPlan(
+                steps,
+                yaml,
+                neverFired,
+                heldBack,
+                Stream.concat(further.stream(), warnings.stream()).toList());
     }
 
     /** Returns the warnings on a topic. */
@@ -43,10 +49,10 @@ public record ExecutedPlan(
         return warnings.stream().filter(warning -> warning.topic() == topic).toList();
     }
 
-    /** Returns the warnings that belong beside the verdict: those that matter and are about a key of the scenario. */
+    /** Returns the warnings that belong beside the verdict: those that name a key of the scenario to change. */
     public List<FaultWarning> caveats() {
         return warnings.stream()
-                .filter(warning -> warning.topic() != FaultWarning.Topic.STEP && !warning.isMinor())
+                .filter(warning -> warning.topic() != FaultWarning.Topic.STEP && warning.fired() && !warning.isMinor())
                 .toList();
     }
 

@@ -1,5 +1,8 @@
 package dev.orrery.scenarios.result;
 
+import dev.orrery.sim.fault.IneffectiveFault;
+import dev.orrery.sim.fault.Timing;
+import dev.orrery.sim.time.Durations;
 import java.util.Locale;
 
 /**
@@ -28,7 +31,10 @@ public record FaultWarning(Topic topic, String key, String fault, boolean fired,
         /** A fault as the scenario states it, with all its repetitions. */
         FAULT,
         /** One executed fault. */
-        STEP;
+        STEP,
+
+        /** A check or threshold of the scenario that examined nothing. */
+        CHECK;
 
         /** Returns the name in JSON. */
         public String word() {
@@ -44,6 +50,20 @@ public record FaultWarning(Topic topic, String key, String fault, boolean fired,
     /** Creates a warning about the fault at a path in the scenario. */
     public static FaultWarning ofFault(String key, String fault, boolean fired, String reason) {
         return new FaultWarning(Topic.FAULT, key, fault, fired, reason, false);
+    }
+
+    /** Creates a warning about a planned fault. */
+    public static FaultWarning of(IneffectiveFault fault) {
+        Timing timing = fault.planned().timing();
+        String when = timing instanceof Timing.At at
+                ? " at " + Durations.format(at.time())
+                : timing instanceof Timing.Every every ? " every " + every.period() : "";
+        return ofFault("faults." + fault.index(), fault.planned().fault().kind() + when, fault.fired(), fault.reason());
+    }
+
+    /** Creates the record of a check or threshold that examined nothing. */
+    static FaultWarning ofCheck(String name, String reason) {
+        return new FaultWarning(Topic.CHECK, "checks." + name, name, false, reason, false);
     }
 
     /** Creates a warning about an executed fault that had no effect. */
@@ -69,6 +89,8 @@ public record FaultWarning(Topic topic, String key, String fault, boolean fired,
     private String text(String scope) {
         if (topic == Topic.SETTING) {
             return reason;
+        } else if (topic == Topic.CHECK) {
+            return fault + " was not exercised" + scope + ": " + reason;
         } else if (key.equals(SHORT_TEST)) {
             return "faults occurred without any load from the test: " + reason;
         }

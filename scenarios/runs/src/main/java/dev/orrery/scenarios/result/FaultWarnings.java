@@ -70,11 +70,18 @@ public final class FaultWarnings {
                 .toList();
     }
 
-    /** Returns the lines for the verdict on a number of runs: each warning of any run, and last the faults that affected no run. */
+    /** Describes the faults and checks that took place in none of a number of runs. */
+    public List<String> omitted(long runs) {
+        return rows.values().stream()
+                .filter(row -> row.runs() == runs && !row.warning().fired())
+                .map(row -> row.warning().textForAllSeeds())
+                .toList();
+    }
+
+    /** Returns the warnings for a number of runs: the settings that any run warned about, and last the faults that affected no run. */
     public List<String> lines(long runs) {
-        List<FaultWarning> inAll = inAll(runs);
-        Stream<String> inSome = rows.values().stream()
-                .filter(row -> !inAll.contains(row.warning()))
+        Stream<String> settings = rows.values().stream()
+                .filter(row -> row.warning().topic() == FaultWarning.Topic.SETTING)
                 .map(row -> "in " + Counted.grouped(row.runs()) + " of " + Counted.of(runs, "seed")
                         + (row.smallest() == null
                                 ? ""
@@ -82,7 +89,9 @@ public final class FaultWarnings {
                                         + row.smallest().brief() + ")")
                         + (row.runs() > 1 ? ", for example: " : ", ")
                         + row.warning().text());
-        return Stream.concat(inSome, inAll.stream().map(FaultWarning::textForAllSeeds))
+        return Stream.concat(
+                        settings,
+                        inAll(runs).stream().filter(FaultWarning::fired).map(FaultWarning::textForAllSeeds))
                 .toList();
     }
 }

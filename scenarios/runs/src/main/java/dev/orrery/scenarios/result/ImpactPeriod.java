@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param faults the IDs of the active and instantaneous faults, or else of the faults that ended at its start; empty for the time without a fault
  * @param kinds the distinct kinds of these faults
  * @param during the kinds of the active faults that had started earlier
- * @param label a short description, such as {@code partition n1 (leader)}; empty in a sweep
+ * @param label a short description, such as {@code partition n1 (leader)}
  * @param until the end of the last fault; null if it did not end
  * @param countedUntil the end of the stretch, or {@link #END}; null without a fault, or if it is unknown
  * @param effective false for a fault without effect, which has no requests
  * @param p99 null if no request has a latency
  * @param outage the longest outage; null if there was none
  * @param recoveredAfter the time from {@code from} until the harm ended; 0 if there was none, a lower bound if its end is unknown, and null if no request shows either
- * @param parts the requests of each zone or operation, if their success rates or outages differ; empty in a sweep
- * @param zoneOutages the longest outage of each zone that had any, with the keys of {@code parts}; empty in a sweep
+ * @param parts the requests of each zone or operation, if their success rates or outages differ
+ * @param zoneOutages the longest outage of each zone that had any, with the keys of {@code parts}
  * @param harm its failed and slow requests; null if it has none and no outage, or if they were not recorded
  */
 public record ImpactPeriod(

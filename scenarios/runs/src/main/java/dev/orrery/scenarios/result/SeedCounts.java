@@ -12,6 +12,7 @@ import java.util.List;
  * @param failed the runs with an unexpected failure
  * @param shown the runs with only the expected failure
  * @param brokenChecks the inconclusive runs in which a check threw an exception
+ * @param omitted the faults, checks and thresholds that took place in no run
  * @param tested the passed runs in which a fault had an effect
  */
 public record SeedCounts(
@@ -24,7 +25,8 @@ public record SeedCounts(
         long brokenChecks,
         long tested,
         List<String> unreachedGoals,
-        List<String> neverSucceeded) {
+        List<String> neverSucceeded,
+        List<String> omitted) {
     /** The end of the reason if the expected failure did not occur. */
     public static final String PASSED_IN_ALL_RUNS = "passed in all runs";
 
@@ -63,9 +65,12 @@ public record SeedCounts(
         if (!reasons.isEmpty()) {
             return new Judgement(failed > 0 ? Verdict.FAIL : ifMissing, reasons);
         }
-        return doubt().isEmpty()
-                ? new Judgement(Verdict.PASS, List.of())
-                : new Judgement(Verdict.INCONCLUSIVE, List.of(doubt()));
+        if (!doubt().isEmpty()) {
+            reasons.add(doubt());
+        } else if (ifMissing != Verdict.PASS && shown == 0) {
+            reasons.addAll(omitted);
+        }
+        return new Judgement(reasons.isEmpty() ? Verdict.PASS : Verdict.INCONCLUSIVE, reasons);
     }
 
     private boolean lacksExpectedFailure() {

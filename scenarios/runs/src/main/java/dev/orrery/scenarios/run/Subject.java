@@ -3,9 +3,7 @@ package dev.orrery.scenarios.run;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
-import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.sim.check.Check;
 import dev.orrery.sim.schedule.Schedule;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -75,8 +73,6 @@ public record Subject(Scenario scenario, String text, String sha256) {
 
     /** Returns the checks that the scenario's author listed. */
     public List<String> namedChecks() {
-        return text.contains("checks") && YamlReader.parse(text).at("checks") != null
-                ? scenario.checks().stream().map(Check::name).toList()
-                : List.of();
+        return scenario.listedChecks();
     }
 }

@@ -195,7 +195,7 @@ final class ImpactPropertiesTest {
     }
 
     private static List<Wait> waits(FinishedRun run, Request request) {
-        return new RequestWaits(run.measured().played().setup()).of(request);
+        return new RequestWaits(run.measured().played()).of(request);
     }
 
     private static FinishedRun run(long seed, String lastFault) {

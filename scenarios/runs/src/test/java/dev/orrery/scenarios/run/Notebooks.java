@@ -87,6 +87,7 @@ public final class Notebooks {
                         registerOptions),
                 faults,
                 checks,
+                List.of(),
                 goals,
                 thresholds,
                 expectedFailure,

@@ -86,14 +86,15 @@ final class CheckSummary {
 
     private void addThresholds(List<Threshold> thresholds) {
         for (Threshold threshold : thresholds) {
-            if (threshold.notExercised() != null) {
+            if (threshold.verdict() == Verdict.PASS && threshold.notExercised() != null) {
                 lines.add(INDENT + symbols.unviolated(threshold.name(), "", threshold.notExercised()));
                 continue;
             }
             lines.add(INDENT + symbols.of(threshold.verdict()) + " " + threshold.name() + "  "
                     + RunWording.measured(result, threshold));
             if (threshold.verdict() == Verdict.PASS) {
-                RunCaveats.ofThreshold(result, threshold).ifPresent(caveat -> lines.add(INDENT.repeat(3) + caveat));
+                RunCaveats.ofThreshold(threshold.name(), result.requests().counts())
+                        .ifPresent(caveat -> lines.add(INDENT.repeat(3) + caveat));
             }
         }
     }

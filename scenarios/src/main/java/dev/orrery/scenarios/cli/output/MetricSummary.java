@@ -63,8 +63,8 @@ final class MetricSummary {
         MetricSummary summary = new MetricSummary(result, symbols);
         boolean hasTable = result.impact().periods().size() > 1;
         summary.addImpact(new ImpactReport(result, verbose ? ImpactReport.Size.ALL : ImpactReport.Size.BRIEF));
-        // The verdict of a passed run names them.
-        if (result.outcome().verdict() != Verdict.PASS) {
+        // Any other verdict names them itself.
+        if (result.outcome().verdict() == Verdict.FAIL) {
             RunWording.unrecovered(result).ifPresent(words -> summary.addFigure("unrecovered", words));
         }
         summary.lines.addAll(LockSummary.lines(result));

@@ -15,7 +15,6 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.LogExcerpt;
-import dev.orrery.scenarios.run.RunFindings;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.random.Seed;
@@ -50,7 +49,7 @@ public record RunOutput(CommandOutput output) {
             output.out().flush();
             return;
         }
-        List<String> named = subject.namedChecks();
+        List<String> named = subject.scenario().listedChecks();
         Predicate<String> isListed = check -> output.verbose() || result.hasServices() || named.contains(check);
         SystemSpec system = subject.scenario().system();
         List<CheckVerdict> checks = output.verbose() ? result.checks() : result.countedChecks();
@@ -75,8 +74,8 @@ public record RunOutput(CommandOutput output) {
                     .forEach(notice -> output.printField("note", notice));
         }
         output.print(output.symbols()
-                .warnings(new RunFindings(run)
-                        .warnings().stream().map(FaultWarning::text).toList()));
+                .warnings(
+                        result.plan().caveats().stream().map(FaultWarning::text).toList()));
         output.print(List.of(RunSummary.verdict(result, checks, output.symbols())));
         if (!result.outcome().expected()) {
             output.printField("reproduce", reproduction.typed());

@@ -138,7 +138,7 @@ public final class SweepSummary {
         for (Summary.Threshold threshold : summary.thresholds()) {
             lines.add(INDENT + symbols.of(threshold.verdict()) + " " + threshold.name() + INDENT + threshold.words());
             if (threshold.missed() == 0) {
-                RunCaveats.ofSweptThreshold(threshold.name(), summary.requests())
+                RunCaveats.ofThreshold(threshold.name(), summary.requests())
                         .ifPresent(caveat -> lines.add(DEEP + caveat));
             }
         }

@@ -182,6 +182,7 @@ final class ServiceScenarioKeys {
                 new FaultPlan(faults, values.get(ScenarioKeys.NEMESIS).orElse(null), null),
                 List.of(),
                 List.of(),
+                List.of(),
                 values.get(ScenarioKeys.THRESHOLDS),
                 Optional.of(values.get(EXPECT)).filter(check -> !check.equals(RunOutcome.PASS)),
                 false,

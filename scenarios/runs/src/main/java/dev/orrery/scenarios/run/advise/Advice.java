@@ -8,14 +8,13 @@ import dev.orrery.scenarios.run.judge.Rerun;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
 import dev.orrery.scenarios.run.observe.ExitReasons;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.scenarios.run.play.RunSetup;
 import dev.orrery.scenarios.run.play.ServiceCourse;
-import dev.orrery.scenarios.run.play.WorkloadRun;
-import dev.orrery.sim.Simulation;
 import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.node.ProcessExit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,30 +25,52 @@ import org.jspecify.annotations.Nullable;
 public record Advice(List<FaultWarning> warnings, @Nullable String programNotice) {
 
     /** Returns the advice for a run. A hunt draws its faults, clients and options at random, so it gets no warnings about them. */
-    public static Advice of(JudgedRun judged, boolean isHunt, Rerun rerun) {
+    public static Advice of(JudgedRun judged, boolean isHunt) {
         MeasuredRun measured = judged.measured();
+        PlayedRun played = measured.played();
         List<FaultWarning> warnings = new ArrayList<>();
         startup(judged).ifPresent(warnings::add);
         if (!isHunt) {
-            warnings.addAll(SettingWarnings.of(judged, rerun));
-            warnings.addAll(untestedFaults(measured.played()));
+            warnings.addAll(SettingWarnings.of(judged));
+            warnings.addAll(FaultWarnings.of(judged));
+            if (played.course() instanceof ServiceCourse course) {
+                warnings.addAll(ServiceWarnings.of(course, played));
+            }
             if (measured.lock() instanceof JobRuns job && job.missed() > 0) {
                 SettingWarnings.timedOutJob(measured.requests().ledger()).ifPresent(warnings::add);
             }
         }
-        if (judged.outcome().verdict() == Verdict.PASS
-                && !isHunt
-                && !judged.notGuaranteed().isEmpty()) {
-            warnings.add(SettingWarnings.staleReads(measured.played().setup().scenario()));
+        if (judged.outcome().verdict() == Verdict.PASS) {
+            crashes(played).ifPresent(warnings::add);
         }
-        warnings.addAll(FaultWarnings.ofSteps(
-                measured.figures().plan().steps(), measured.played().setup().faults()));
         return new Advice(warnings, programNotice(judged));
+    }
+
+    /** Returns this advice with the warning that needs further runs, and is therefore too slow for a sweep. */
+    public Advice withBlockingSettings(MeasuredRun measured, Rerun rerun) {
+        Optional<FaultWarning> blocking =
+                BlockingSettings.of(measured.played(), measured.requests().ledger(), rerun);
+        return new Advice(Stream.concat(blocking.stream(), warnings.stream()).toList(), programNotice);
+    }
+
+    /** Returns a warning if a program crashed, although a fault explains it. */
+    private static Optional<FaultWarning> crashes(PlayedRun played) {
+        List<ProcessExit> exits = played.programs().exits();
+        Optional<String> crashes = played.scenario().system().hasServices()
+                ? exits.stream()
+                        .filter(exit -> exit.status() != 0 && !exit.isByDesign())
+                        .findFirst()
+                        .map(exit -> exit.node() + " crashed after a fault: to fail on that, give it 'restart: no'")
+                : new ExitReasons(exits)
+                        .crashes()
+                        .filter(any -> played.scenario().system().isNative())
+                        .map(all -> "a program crashed after a fault: " + all);
+        return crashes.map(text -> FaultWarning.ofSetting("crashes", text));
     }
 
     /** Returns a warning for the first threshold that failed only because of the first election. */
     private static Optional<FaultWarning> startup(JudgedRun judged) {
-        List<Threshold> limits = judged.measured().played().setup().scenario().thresholds();
+        List<Threshold> limits = judged.measured().played().scenario().thresholds();
         Optional<FaultWarning> warning = Optional.empty();
         for (int i = 0; i < judged.thresholds().size() && warning.isEmpty(); i++) {
             if (judged.thresholds().get(i).verdict() == Verdict.FAIL) {
@@ -59,24 +80,10 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
         return warning;
     }
 
-    private static List<FaultWarning> untestedFaults(PlayedRun played) {
-        RunSetup setup = played.setup();
-        if (played.kind() instanceof WorkloadRun) {
-            return FaultWarnings.of(
-                    setup, setup.simulation().now() >= setup.scenario().duration());
-        }
-        return played.kind()
-                .course()
-                .map(course -> ServiceWarnings.of(course, setup))
-                .orElse(List.of());
-    }
-
     private static @Nullable String programNotice(JudgedRun judged) {
         PlayedRun played = judged.measured().played();
-        Simulation ended = played.setup().simulation();
-        ServiceCourse course = played.kind().course().orElse(null);
-        return course == null
-                ? new ExitReasons(ended.exits()).between(0, ended.now())
-                : ServiceWarnings.unseenPaths(course, played.setup(), judged.failsWithoutFaults());
+        return played.course() instanceof ServiceCourse course
+                ? ServiceWarnings.unseenPaths(course, judged.failsWithoutFaults())
+                : new ExitReasons(played.programs().exits()).between(0, played.endedAt());
     }
 }

@@ -8,7 +8,7 @@ import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.run.judge.Rerun;
 import dev.orrery.scenarios.run.observe.NodeOutput;
-import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Option;
@@ -27,13 +27,12 @@ final class BlockingSettings {
 
     private BlockingSettings() {}
 
-    static Optional<FaultWarning> of(RunSetup setup, RequestLedger ledger, Rerun rerun) {
-        Scenario scenario = setup.scenario();
-        if (!setup.options().reports()
-                || ledger.all().stream().anyMatch(Request::succeeded)
+    static Optional<FaultWarning> of(PlayedRun played, RequestLedger ledger, Rerun rerun) {
+        Scenario scenario = played.scenario();
+        if (ledger.all().stream().anyMatch(Request::succeeded)
                 || ledger.counts().decided() == 0
                 || scenario.system().isExternal()
-                || !setup.faults().executed().isEmpty()) {
+                || !played.faults().executed().isEmpty()) {
             return Optional.empty();
         }
         List<String> changes = new ArrayList<>();
@@ -61,7 +60,7 @@ final class BlockingSettings {
                 "network=null",
                 "disk=null",
                 "cpu=null"));
-        changes.removeIf(change -> !helps(change, setup, rerun));
+        changes.removeIf(change -> !helps(change, played, rerun));
         return changes.stream()
                 .findFirst()
                 .map(first -> FaultWarning.ofSetting(
@@ -75,12 +74,12 @@ final class BlockingSettings {
                 .forEach(option -> changes.add(key + ".options." + option.name() + "=" + option.initial()));
     }
 
-    private static boolean helps(String change, RunSetup setup, Rerun rerun) {
+    private static boolean helps(String change, PlayedRun played, Rerun rerun) {
         Scenario changed = ScenarioReader.read(
                         "changed",
-                        ScenarioWriter.write(setup.scenario()),
+                        ScenarioWriter.write(played.scenario()),
                         new Overrides(List.of(change)),
-                        Catalog.of(setup.scenario()))
+                        Catalog.of(played.scenario()))
                 .scenario();
         if (changed == null) {
             return false;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The warnings about requests that had to wait in their clients, because the clients were too few or had been stopped. */
+/** The warnings about requests that had to wait in their clients, because the clients were too few. */
 final class HeldBackLoad {
     /** The wait for a busy client from which a request counts as held back, in nanoseconds. */
     private static final long MIN_WAIT = 1_000_000;
@@ -27,15 +27,14 @@ final class HeldBackLoad {
 
     private HeldBackLoad() {}
 
-    /** The waits that have one cause. */
+    /** The waits for busy clients. */
     private static final class Waits {
         long held;
         long longest;
-        String longestAt = "";
 
         void add(Request request, long wait) {
             held += wait > MIN_WAIT ? Math.max(1, request.count()) : 0;
-            longestAt = wait > longest ? request.client() : longestAt;
+
             longest = Math.max(longest, wait);
         }
 
@@ -72,13 +71,14 @@ final class HeldBackLoad {
         int pool = workload.driver().maxPoolSize();
         boolean isPooled = pool > 0 && pool < clients;
         boolean isLimited = isPooled || !workload.load().isElastic() || clients == Load.MAX_ELASTIC_CLIENTS;
-        if (!hasRate || !isLimited || !(workload.load() instanceof Load.Open)) {
+        // The clients of a lock send in pairs, and are meant to wait for each other.
+        if (!hasRate || !isLimited || !(workload.load() instanceof Load.Open open) || open.inPairs()) {
             return List.of();
         }
         Map<String, Long> busyUntil = new HashMap<>();
         Map<String, Backlog> backlogs = new HashMap<>();
         Waits busy = new Waits();
-        Waits stopped = new Waits();
+
         long due = 0;
         for (Request request : ledger.between(0, ledger.until()).due()) {
             long blockedUntil = isPooled ? request.sentAt() : busyUntil.getOrDefault(request.client(), 0L);
@@ -88,7 +88,7 @@ final class HeldBackLoad {
                     .explains(request, wait, wait > MIN_WAIT && wasStopped(request, requests.faults()));
             if (request.dueAt() >= ledger.from()) {
                 due += request.count();
-                (isDueToStop ? stopped : busy).add(request, wait);
+                busy.add(request, isDueToStop ? 0 : wait);
             }
         }
         List<FaultWarning> warnings = new ArrayList<>();
@@ -103,13 +103,7 @@ final class HeldBackLoad {
                             "workload.clients", Counted.of(clients, "client") + what + advice(scenario));
             warnings.add(hasLimits || (!hasViolation && waitsShow(scenario, ledger)) ? shortage : shortage.minor());
         }
-        if (stopped.matter(due, workload.timeout())) {
-            FaultWarning backlog = FaultWarning.ofSetting(
-                    "workload.rate",
-                    "requests that were due at " + stopped.longestAt
-                            + " while it was down or paused had to wait, so they count in the latency, the success rate and the recovery");
-            warnings.add(hasLimits || waitsShow(scenario, ledger) ? backlog : backlog.minor());
-        }
+
         return warnings;
     }
 
@@ -143,6 +137,6 @@ final class HeldBackLoad {
         }
         return workload.canBeElastic() && scenario.schedule().equals(Schedule.TIME)
                 ? "omit or raise 'workload.clients'"
-                : "each of 'workload.clients' sends one request at a time";
+                : "raise 'workload.clients', or lower 'workload.rate'";
     }
 }

@@ -1,13 +1,13 @@
 package dev.orrery.scenarios.run.advise;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.run.judge.ServiceVerdicts;
-import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.ServiceCourse;
 import dev.orrery.scenarios.run.play.TestHistory;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -16,18 +16,12 @@ final class ServiceWarnings {
     private ServiceWarnings() {}
 
     /** Returns warnings if the test missed most or all of the faults. Computing takes no virtual time, so this happens easily. */
-    static List<FaultWarning> of(ServiceCourse run, RunSetup setup) {
-        Scenario scenario = setup.scenario();
-        ServiceVerdicts verdicts = new ServiceVerdicts(run, setup);
-        String untested = run.isComplete() ? verdicts.passedTest().notExercised() : null;
-        List<FaultWarning> warnings =
-                FaultWarnings.of(setup, !setup.faults().core().isEmpty());
-        if (untested != null) {
-            warnings.removeIf(general -> general.key().equals(FaultWarning.NO_FAULT));
-            warnings.add(FaultWarning.ofFault(FaultWarning.NO_FAULT, "the random faults", true, untested));
-        }
+    static List<FaultWarning> of(ServiceCourse run, PlayedRun played) {
+        Scenario scenario = played.scenario();
+        ServiceVerdicts verdicts = new ServiceVerdicts(run, played);
+        List<FaultWarning> warnings = new ArrayList<>();
         boolean missesFaults = scenario.faults().nemesis() != null
-                || setup.faults().executed().stream().anyMatch(fault -> fault.at() >= run.ranUntil());
+                || played.faults().executed().stream().anyMatch(fault -> fault.at() >= run.ranUntil());
         if (run.isComplete() && verdicts.endedEarly() && missesFaults) {
             warnings.add(FaultWarning.ofFault(FaultWarning.SHORT_TEST, "the test", true, verdicts.earlyEnd()));
         }
@@ -48,14 +42,8 @@ final class ServiceWarnings {
     }
 
     /** Returns the advice about paths, or null. It depends on the machine, so it must not be a warning, which a replay compares. */
-    static @Nullable String unseenPaths(ServiceCourse run, RunSetup setup, boolean failsWithoutFaults) {
-        ServiceCourse.Failure failure = run.failure();
-        String paths = failure != null && (run.readyAt() < 0 || failsWithoutFaults)
-                ? ((ServiceCluster) setup.cluster())
-                        .boot(failure.node())
-                        .unseenPaths()
-                        .get()
-                : "";
+    static @Nullable String unseenPaths(ServiceCourse run, boolean failsWithoutFaults) {
+        String paths = run.readyAt() < 0 || failsWithoutFaults ? run.unseenPaths() : "";
         return paths.isEmpty()
                 ? null
                 : "the program looked for paths that it sees only if you add them to 'mount': " + paths;

@@ -4,7 +4,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.random.Seed;
@@ -31,8 +31,8 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun
 
     private record Known(Scenario scenario, List<CheckVerdict> checks, List<ProcessExit> exits) {}
 
-    ControlRun(RunSetup setup, Rerun rerun) {
-        this(setup.scenario(), setup.seed(), !setup.faults().executed().isEmpty(), rerun);
+    ControlRun(PlayedRun played, Rerun rerun) {
+        this(played.scenario(), played.seed(), !played.faults().executed().isEmpty(), rerun);
     }
 
     /** Returns the control run's first failed check, or else its first inconclusive check; empty if it passes. */

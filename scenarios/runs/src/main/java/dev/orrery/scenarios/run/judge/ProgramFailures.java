@@ -1,17 +1,16 @@
 package dev.orrery.scenarios.run.judge;
 
 import dev.orrery.scenarios.StandingCheck;
-import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.run.measure.ReportFigures;
 import dev.orrery.scenarios.run.play.CrashRule;
-import dev.orrery.sim.Simulation;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.ProcessExit;
 import java.util.Optional;
 
 /** The check {@link StandingCheck#PROGRAMS_RUN} for a system with built-in clients. */
-record ProgramFailures(SystemSpec system, Simulation simulation, CrashRule rule) {
+record ProgramFailures(PlayedRun played) {
     private static final String CHECK = StandingCheck.PROGRAMS_RUN.text();
 
     /**
@@ -19,8 +18,9 @@ record ProgramFailures(SystemSpec system, Simulation simulation, CrashRule rule)
      * a mistake in the scenario, so it is inconclusive.
      */
     Optional<CheckVerdict> verdict(ControlRun control, Verdicts verdicts) {
-        CrashRule.Breach breach = rule.loop().or(rule::breach).orElse(null);
-        boolean hasCommandCrashed = rule.crashes().stream().anyMatch(this::isOfCommand);
+        CrashRule.Breach breach = played.programs().breach();
+        boolean hasCommandCrashed =
+                played.programs().exits().stream().anyMatch(exit -> exit.status() != 0 && isOfCommand(exit));
         if (hasCommandCrashed && control.isDifferent()) {
             Optional<CheckVerdict> without = control.programFailure();
             if (without.isPresent()) {
@@ -38,16 +38,16 @@ record ProgramFailures(SystemSpec system, Simulation simulation, CrashRule rule)
     }
 
     private boolean isOfCommand(ProcessExit exit) {
-        return system.nodes().stream()
+        return played.scenario().system().nodes().stream()
                 .anyMatch(node ->
                         node.command() != null && node.name().equals(exit.node().name()));
     }
 
     private Optional<String> rejection() {
-        if (!system.isNative() || simulation.history().count(Operation.Outcome.OK) > 0) {
+        if (!played.scenario().system().isNative() || played.history().count(Operation.Outcome.OK) > 0) {
             return Optional.empty();
         }
-        return ReportFigures.mostFrequentError(simulation.history())
+        return ReportFigures.mostFrequentError(played.history())
                 .map(most -> "no operation succeeded, and the most frequent error was: " + most.getKey());
     }
 }

@@ -7,32 +7,30 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.play.ScriptRun;
-import dev.orrery.scenarios.run.play.Stage;
-import dev.orrery.sim.Simulation;
-import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.scenarios.run.measure.MeasuredRequests;
+import dev.orrery.scenarios.run.play.Course;
+import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.sim.engine.RunEnd;
 import java.util.List;
 
-/** The verdict on a {@link ScriptRun}. */
-record ScriptJudge(Stage stage) implements Judge {
+/** The verdict on a run that a test's code drove. */
+record ScriptJudge(PlayedRun played, Course.OfScript script) implements Judge {
     private static final String TEST = StandingCheck.TEST.text();
 
     @Override
-    public List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {
-        return List.of(verdict());
+    public List<CheckVerdict> checks(Verdicts verdicts, MeasuredRequests requests) {
+        return List.of(verdict(verdicts));
     }
 
     /** Returns the verdict on the assertions of the script and its nodes. */
-    private CheckVerdict verdict() {
-        if (stage.thrown() == null) {
-            return stage.isComplete()
-                    ? new CheckVerdict(TEST, Verdict.PASS, "all assertions held", null, null, List.of())
-                    : Verdicts.unknown(TEST, "the run was interrupted");
+    private CheckVerdict verdict(Verdicts verdicts) {
+        String failure = script.failure();
+        if (failure != null) {
+            return verdicts.failure(TEST, failure, played.endedAt());
         }
-        Simulation simulation = stage.simulation();
-        simulation.traceViolation(TEST, stage.failureText(), List.of());
-        return new CheckVerdict(
-                TEST, Verdict.FAIL, stage.failureText(), simulation.digest().events(), simulation.now(), List.of());
+        return played.end() == RunEnd.REACHED
+                ? new CheckVerdict(TEST, Verdict.PASS, "all assertions held", null, null, List.of())
+                : Verdicts.unknown(TEST, "the run was interrupted");
     }
 
     @Override

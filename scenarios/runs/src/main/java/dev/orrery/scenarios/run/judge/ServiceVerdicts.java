@@ -7,7 +7,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.play.CrashRule;
-import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.ServiceCourse;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.ExecutedFault;
@@ -26,13 +26,13 @@ public final class ServiceVerdicts {
     private static final String PROGRAMS = StandingCheck.PROGRAMS_RUN.text();
 
     private final ServiceCourse run;
-    private final RunSetup setup;
+    private final PlayedRun played;
     private final Scenario scenario;
 
-    public ServiceVerdicts(ServiceCourse run, RunSetup setup) {
+    public ServiceVerdicts(ServiceCourse run, PlayedRun played) {
         this.run = run;
-        this.setup = setup;
-        scenario = setup.scenario();
+        this.played = played;
+        scenario = played.scenario();
     }
 
     List<CheckVerdict> checks(ControlRun control, Verdicts verdicts) {
@@ -112,16 +112,16 @@ public final class ServiceVerdicts {
     }
 
     /** Returns the verdict on a test whose commands all succeeded. */
-    public CheckVerdict passedTest() {
+    private CheckVerdict passedTest() {
         ServiceSystem.TestSpec test = ServiceSystem.of(scenario).orElseThrow().test();
         Predicate<ExecutedFault> isSeen = fault -> test.verify() != null || fault.at() < run.ranUntil();
-        long seen = setup.faults().executed().stream().filter(isSeen).count();
-        long effective = setup.faults().effective().stream().filter(isSeen).count();
+        long seen = played.faults().executed().stream().filter(isSeen).count();
+        long effective = played.faults().effective().stream().filter(isSeen).count();
         if (seen == 0 && test.verify() == null && endedEarly()) {
             return Verdicts.unknown(TEST, "no fault occurred during the test, because " + earlyEnd());
         }
-        if (seen == 0 && scenario.faults().hasFaults() && scenario.faults().nemesis() == null) {
-            return Verdicts.unknown(TEST, "none of the planned faults occurred before the test finished");
+        if (seen == 0 && scenario.faults().hasFaults()) {
+            return Verdicts.omitted(TEST, "no fault occurred before the test finished");
         }
         String commands = test.run() == null ? "verify" : test.verify() == null ? "run" : "run and verify";
         return new CheckVerdict(
@@ -131,14 +131,12 @@ public final class ServiceVerdicts {
                         + (effective == 0 ? "without faults" : "after " + Counted.of(effective, "fault")),
                 null,
                 null,
-                List.of(),
-                null,
-                seen == 0 && scenario.faults().hasFaults() ? "no fault occurred before the test finished" : null);
+                List.of());
     }
 
     /** Returns the verdict on services whose crashes, if any, all had an explanation. */
     private CheckVerdict survival(ControlRun control, Verdicts verdicts) {
-        List<ProcessExit> exits = setup.simulation().exits().stream()
+        List<ProcessExit> exits = played.programs().exits().stream()
                 .filter(exit -> !exit.node().name().equals(ServiceSystem.TEST))
                 .toList();
         List<ProcessExit> excused = exits.stream()
@@ -152,14 +150,12 @@ public final class ServiceVerdicts {
                         PROGRAMS, without.get().message(), excused.get(0).at(), verdicts);
             }
         }
-        CrashRule rule = new CrashRule(setup.simulation(), setup.faults());
         for (ProcessExit exit : exits) {
-            boolean isDown = exit.status() == 0 && setup.simulation().hasFinished(exit.node());
-            if (isDown && rule.isAffected(exit, scenario.duration()) && control.exitsLike(exit, 0) == 0) {
+            if (played.programs().downAfterFault().contains(exit) && control.exitsLike(exit, 0) == 0) {
                 return verdicts.failure(
                         PROGRAMS,
                         exit.node() + " exited with status 0 after a fault, and stays down"
-                                + setup.log().lastWords(exit),
+                                + played.programs().output().lastWords(exit),
                         exit.at());
             }
         }
@@ -176,7 +172,7 @@ public final class ServiceVerdicts {
                 return verdicts.failure(
                         PROGRAMS,
                         new CrashRule.Breach(crash, true).describe()
-                                + setup.log().lastWords(crash),
+                                + played.programs().output().lastWords(crash),
                         crash.at());
             }
         }
@@ -202,7 +198,12 @@ public final class ServiceVerdicts {
                 .filter(exit -> exit.status() != 0)
                 .reduce((earlier, later) -> later)
                 .map(exit -> "; after the test, " + exit.node() + " exited with " + CrashRule.status(exit)
-                        + setup.log().lastWords(exit).lines().findFirst().orElse(""))
+                        + played.programs()
+                                .output()
+                                .lastWords(exit)
+                                .lines()
+                                .findFirst()
+                                .orElse(""))
                 .orElse("");
         return message.isEmpty() ? "no service crashed" : message + lastError;
     }

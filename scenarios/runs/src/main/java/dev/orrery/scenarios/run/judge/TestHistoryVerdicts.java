@@ -5,7 +5,7 @@ import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.history.ModelGuess;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.TestHistory;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.fault.ExecutedFault;
@@ -16,16 +16,16 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The verdicts on the operations that the test of services has recorded. */
-record TestHistoryVerdicts(TestHistory recorded, RunSetup setup, Verdicts verdicts) {
+record TestHistoryVerdicts(TestHistory recorded, PlayedRun played, Verdicts verdicts) {
     /** Returns the verdicts of the history's checks, which are inconclusive if it could not be read. */
     List<CheckVerdict> checks() {
         String why = recorded.problem();
         if (why == null) {
             return recorded.checks().stream().map(this::verdict).toList();
         }
-        ServiceSystem system = ServiceSystem.of(setup.scenario()).orElseThrow();
+        ServiceSystem system = ServiceSystem.of(played.scenario()).orElseThrow();
         List<String> names = system.levels().isEmpty()
-                ? List.of(setup.scenario()
+                ? List.of(played.scenario()
                         .expectedFailure()
                         .filter(name -> StandingCheck.named(name) == null)
                         .orElse("history"))
@@ -48,8 +48,8 @@ record TestHistoryVerdicts(TestHistory recorded, RunSetup setup, Verdicts verdic
 
     /** Returns why a system that loses all its data could have this history too; null if the history proves something. */
     private @Nullable String missingEvidence() {
-        List<ExecutedFault> faults = setup.faults().effective();
-        List<Operation> all = setup.simulation().history().operations();
+        List<ExecutedFault> faults = played.faults().effective();
+        List<Operation> all = played.history().operations();
         Predicate<Operation> succeeded = operation -> operation.outcome() == Operation.Outcome.OK;
         if (all.stream().filter(succeeded).noneMatch(ModelGuess::addsData)) {
             return "no write succeeded, so no data could be lost: look for the test's errors in nodes.log";

@@ -3,10 +3,10 @@ package dev.orrery.scenarios.run.judge;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.play.Course;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.scenarios.run.play.RunSetup;
 import dev.orrery.sim.BrokenInvariant;
-import dev.orrery.sim.Simulation;
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.Violation;
 import dev.orrery.sim.check.Check;
@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class Verdicts {
     private static final Pattern BY_CLIENT = Pattern.compile("#[0-9]+ by (c[1-9][0-9]{0,5})\\b");
 
-    private final Simulation simulation;
     private final PlayedRun played;
-    private final RunSetup setup;
+
+    private final Progress progress;
     private boolean interrupted;
 
     /** The names of the checks that have thrown an exception. */
@@ -48,10 +48,13 @@ final class Verdicts {
     /** Whether a program failed in a way that needs no fault. */
     boolean failsWithoutFaults;
 
-    Verdicts(PlayedRun played) {
+    /** The violations that were found after the run, which its trace lacks. */
+    final List<LateViolation> lateViolations = new ArrayList<>();
+
+    Verdicts(PlayedRun played, Progress progress) {
+        this.progress = progress;
         this.played = played;
-        setup = played.setup();
-        this.simulation = setup.simulation();
+
         interrupted = played.end() == RunEnd.INTERRUPTED;
     }
 
@@ -60,8 +63,8 @@ final class Verdicts {
         return interrupted;
     }
 
-    /** Returns a new list of the verdicts on the exception that ended the run, if any, and on the scenario's checks. */
-    List<CheckVerdict> ofScenario(Map<String, Invariant> invariants) {
+    /** Returns a new list with the verdict on the exception that ended the run, if any. */
+    List<CheckVerdict> ofException() {
         List<CheckVerdict> checks = new ArrayList<>();
         SimulationException broken = played.broken();
         if (broken != null) {
@@ -70,9 +73,15 @@ final class Verdicts {
                     broken.getCause() instanceof ProgramStoppedException stopped && !stopped.isProgramsFault();
             checks.add(isUndecided ? unknown(StandingCheck.PROGRAMS_RUN.text(), thrown.message()) : thrown);
         }
-        for (Check check : setup.scenario().checks()) {
+        return checks;
+    }
+
+    /** Returns a new list of the verdicts on the exception that ended the run, if any, and on the scenario's checks. */
+    List<CheckVerdict> ofScenario(Course.OfWorkload course) {
+        List<CheckVerdict> checks = ofException();
+        for (Check check : played.scenario().checks()) {
             if (check instanceof Check.OnNodes onNodes) {
-                checks.add(of(onNodes, Objects.requireNonNull(invariants.get(check.name()))));
+                checks.add(of(onNodes, course));
             } else if (check instanceof Check.OnHistory onHistory) {
                 checks.add(of(check.name(), onHistory.make().get()));
             }
@@ -82,14 +91,15 @@ final class Verdicts {
 
     /** Returns the verdict on the time after a heal. The function receives the end of the run in nanoseconds. */
     CheckVerdict after(Heal heal, StandingCheck name, LongFunction<HistoryCheck> check) {
-        return simulation.now() < heal.at()
+        return played.endedAt() < heal.at()
                 ? unknown(name.text(), "the run ended before the heal at " + Durations.format(heal.at()))
-                : of(name.text(), check.apply(simulation.now()));
+                : of(name.text(), check.apply(played.endedAt()));
     }
 
     /** Returns the verdict on an invariant. */
-    private CheckVerdict of(Check.OnNodes check, Invariant invariant) {
-        for (BrokenInvariant broken : simulation.brokenInvariants()) {
+    private CheckVerdict of(Check.OnNodes check, Course.OfWorkload course) {
+        Invariant invariant = Objects.requireNonNull(course.invariants().get(check.name()));
+        for (BrokenInvariant broken : course.brokenInvariants()) {
             if (broken.invariant().equals(invariant.name())) {
                 brokenChecks.add(check.name());
                 if (broken.thrown() instanceof StackOverflowError) {
@@ -97,7 +107,7 @@ final class Verdicts {
                 }
             }
         }
-        for (Violation violation : simulation.violations()) {
+        for (Violation violation : course.violations()) {
             if (violation.invariant().equals(invariant.name())) {
                 return new CheckVerdict(
                                 check.name(),
@@ -130,10 +140,7 @@ final class Verdicts {
             found = interrupted
                     ? null
                     : CancellableCheck.result(
-                            check,
-                            simulation.history(),
-                            played.witness(),
-                            setup.options().progress());
+                            check, played.history(), played.clients().witness(), progress);
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             brokenChecks.add(name);
             return unknown(name, "the check threw " + BrokenInvariant.describe(thrown));
@@ -156,12 +163,12 @@ final class Verdicts {
         if (verdict.verdict() == Verdict.FAIL) {
             Long step = found.operations().isEmpty()
                     ? null
-                    : setup.operationSteps().of(found.operations().get(0));
-            simulation.traceViolation(
+                    : played.clients().steps().of(found.operations().get(0));
+            lateViolations.add(new LateViolation(
                     name,
                     message,
                     found.operations(),
-                    step == null ? simulation.digest().events() : step);
+                    step == null ? played.events().count() : step));
             return verdict.inStep(step);
         }
         return verdict;
@@ -172,7 +179,7 @@ final class Verdicts {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (Matcher operation = BY_CLIENT.matcher(message); operation.find(); copied = operation.end()) {
-            NodeId server = setup.hooks().serverOf(operation.group(1));
+            NodeId server = played.system().hooks().serverOf(operation.group(1));
             text.append(message, copied, operation.end()).append(server == null ? "" : " on " + server.name());
         }
         return text + message.substring(copied);
@@ -187,17 +194,22 @@ final class Verdicts {
             message = thrown.toString();
         }
         // The digest does not count a step that throws.
-        long step = simulation.digest().events() + (thrown == null ? 0 : 1);
-        simulation.traceViolation(name, message, List.of(), step);
-        return new CheckVerdict(name, Verdict.FAIL, message, simulation.digest().events(), simulation.now(), List.of())
+        long step = played.events().count() + (thrown == null ? 0 : 1);
+        lateViolations.add(new LateViolation(name, message, List.of(), step));
+        return new CheckVerdict(name, Verdict.FAIL, message, played.events().count(), played.endedAt(), List.of())
                 .inStep(step);
     }
 
     /** Returns the failure of a hosted program at a virtual time, in nanoseconds. */
     CheckVerdict failure(String name, String message, long at) {
-        long events = simulation.digest().events();
-        simulation.traceViolation(name, message, List.of(), events);
+        long events = played.events().count();
+        lateViolations.add(new LateViolation(name, message, List.of(), events));
         return new CheckVerdict(name, Verdict.FAIL, message, events, at, List.of());
+    }
+
+    /** Returns the verdict on something that did not take place. Another seed of a sweep can make up for it. */
+    static CheckVerdict omitted(String name, String why) {
+        return new CheckVerdict(name, Verdict.INCONCLUSIVE, why, null, null, List.of(), null, why);
     }
 
     static CheckVerdict unknown(String name, String why) {
@@ -208,10 +220,10 @@ final class Verdicts {
     private @Nullable Long at(CheckResult found) {
         if (found.outcome() != CheckResult.Outcome.FAIL
                 || found.operations().isEmpty()
-                || !simulation.history().hasClock()) {
+                || !played.history().hasClock()) {
             return null;
         }
-        Operation blamed = simulation.history().get(found.operations().get(0));
+        Operation blamed = played.history().get(found.operations().get(0));
         return blamed.completedAt() == Operation.NEVER ? blamed.invokedAt() : blamed.completedAt();
     }
 }

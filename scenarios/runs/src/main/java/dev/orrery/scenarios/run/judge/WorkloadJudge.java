@@ -8,62 +8,53 @@ import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult.Threshold;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.measure.WaitingRequests;
-import dev.orrery.scenarios.run.play.CrashRule;
+import dev.orrery.scenarios.run.measure.MeasuredRequests;
+import dev.orrery.scenarios.run.play.Course;
+import dev.orrery.scenarios.run.play.FaultRecord;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.scenarios.run.play.RunSetup;
-import dev.orrery.scenarios.run.play.WorkloadRun;
-import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Availability;
 import dev.orrery.sim.check.Convergence;
-import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.engine.RunEnd;
-import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.request.Request;
-import dev.orrery.sim.request.RequestLedger;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiFunction;
 
-/** The verdict on a {@link WorkloadRun}. */
+/** The verdict on a run with built-in clients. */
 final class WorkloadJudge implements Judge {
     private final PlayedRun played;
-    private final RunSetup setup;
+
     private final Scenario scenario;
-    private final Simulation simulation;
-    private final FaultInjector faults;
-    private final Map<String, Invariant> invariants;
+
+    private final FaultRecord faults;
+    private final Course.OfWorkload course;
     private final Rerun rerun;
 
-    WorkloadJudge(PlayedRun played, WorkloadRun run, Rerun rerun) {
+    WorkloadJudge(PlayedRun played, Course.OfWorkload course, Rerun rerun) {
         this.played = played;
-        setup = played.setup();
-        scenario = setup.scenario();
-        simulation = setup.simulation();
-        faults = setup.faults();
-        invariants = run.invariants();
+
+        scenario = played.scenario();
+
+        faults = played.faults();
+        this.course = course;
         this.rerun = rerun;
     }
 
     @Override
-    public List<CheckVerdict> checks(Verdicts verdicts, RequestLedger ledger) {
-        List<CheckVerdict> checks = verdicts.ofScenario(invariants);
+    public List<CheckVerdict> checks(Verdicts verdicts, MeasuredRequests requests) {
+        List<CheckVerdict> checks = verdicts.ofScenario(course);
         // The browser build omits the code that judges programs.
-        if (scenario.system().isNative() || simulation.exits().stream().anyMatch(exit -> exit.status() != 0)) {
-            new ProgramFailures(scenario.system(), simulation, new CrashRule(simulation, faults))
-                    .verdict(new ControlRun(setup, rerun), verdicts)
+        if (scenario.system().isNative() || played.programs().exits().stream().anyMatch(exit -> exit.status() != 0)) {
+            new ProgramFailures(played)
+                    .verdict(new ControlRun(played, rerun), verdicts)
                     .ifPresent(checks::add);
         }
         Heal heal = scenario.faults().heal();
         if (heal != null) {
-            WaitingRequests selection = WaitingRequests.of(played);
-            List<Request> waiting = selection.of(ledger);
-            // The check runs on another thread, which must not access the simulation.
-            BiFunction<Long, Long, RecordedFacts> facts = setup.facts();
+
+            BiFunction<Long, Long, RecordedFacts> facts = played.facts();
             StallReason reason = (from, to) -> facts.apply(from, to).inLines(from, to);
             if (hasClients()) {
                 checks.add(verdicts.after(
@@ -74,24 +65,20 @@ final class WorkloadJudge implements Judge {
                                 heal.convergeWithin(),
                                 now,
                                 reason,
-                                waiting,
-                                servesAll() ? selection.withoutLostRaces(waiting) : List.of())));
+                                requests.attempts(),
+                                servesAll() ? requests.withoutLostRaces() : List.of())));
             }
             if (scenario.system().provider().converges()) {
                 checks.add(verdicts.after(
                         heal,
                         StandingCheck.CONVERGENCE,
-                        now -> new Convergence(
-                                heal.at(),
-                                heal.convergeWithin(),
-                                now,
-                                setup.cluster().disagreements(faults.core()))));
+                        now -> new Convergence(heal.at(), heal.convergeWithin(), now, course.disagreements())));
             }
         }
         if (played.end() == RunEnd.STOPPED
                 && played.broken() == null
                 && checks.stream().allMatch(check -> check.verdict() == Verdict.PASS)) {
-            checks.replaceAll(check -> !invariants.containsKey(check.name())
+            checks.replaceAll(check -> !course.invariants().containsKey(check.name())
                     ? new CheckVerdict(
                             check.name(),
                             Verdict.INCONCLUSIVE,
@@ -108,7 +95,7 @@ final class WorkloadJudge implements Judge {
     public RunOutcome outcome(
             List<CheckVerdict> checks, List<Threshold> thresholds, String expected, boolean interrupted) {
         boolean hasWorked =
-                !hasClients() || OperationCounts.of(simulation.history()).ok() > 0;
+                !hasClients() || OperationCounts.of(played.history()).ok() > 0;
         return RunOutcome.of(checks, thresholds, hasWorked, expected, interrupted);
     }
 
@@ -123,7 +110,7 @@ final class WorkloadJudge implements Judge {
             return true;
         }
         SystemSpec system = scenario.system();
-        boolean isRedundant = setup.hooks().electorates().isEmpty()
+        boolean isRedundant = played.system().hooks().electorates().isEmpty()
                 ? unhealed.size() == 1
                         && system.hooks()
                                 .survivesLossOf(
@@ -131,6 +118,6 @@ final class WorkloadJudge implements Judge {
                                         system.nodes().size(),
                                         system.options())
                 : faults.hasSoundMajority();
-        return isRedundant && unhealed.stream().allMatch(server -> simulation.process(server) == null);
+        return isRedundant && played.system().down().containsAll(unhealed);
     }
 }

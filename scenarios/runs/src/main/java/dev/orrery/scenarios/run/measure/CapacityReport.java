@@ -4,7 +4,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.CapacityFigures.HotKey;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
-import dev.orrery.sim.Simulation;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuUsage;
 import dev.orrery.sim.exhibit.Exhibit;
@@ -13,8 +13,6 @@ import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.request.RequestLedger;
-import dev.orrery.sim.system.Cluster;
-import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
@@ -23,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.IntToLongFunction;
 
 /** The load of the servers of a finished run, as figures and charts. */
@@ -43,8 +40,9 @@ public final class CapacityReport {
 
     private static final int HOT_TIMES = 10;
 
+    private final PlayedRun played;
     private final Scenario scenario;
-    private final Simulation simulation;
+
     private final Overloads overloads;
 
     private final List<Server> servers = new ArrayList<>();
@@ -54,21 +52,15 @@ public final class CapacityReport {
     private record Server(NodeId node, CpuUsage usage) {}
 
     /** Reads the use of all CPUs at the end of a run. */
-    public CapacityReport(Scenario scenario, Simulation simulation) {
-        this.scenario = scenario;
-        this.simulation = simulation;
-        overloads = new Overloads(simulation, scenario.schedule());
-
-        for (NodeId node : simulation.nodes()) {
-            CpuUsage usage = simulation.cpuUsage(node);
-            if (usage != null) {
-                servers.add(new Server(node, usage));
-            }
-        }
+    public CapacityReport(PlayedRun played) {
+        this.played = played;
+        scenario = played.scenario();
+        overloads = new Overloads(played);
+        played.system().cpus().forEach((node, usage) -> servers.add(new Server(node, usage)));
         servers.sort(Comparator.comparingLong(
                 (Server server) -> -server.usage().busyNanos() / server.usage().cores()));
         if (!servers.isEmpty()) {
-            countKeys(simulation.history());
+            countKeys(played.history());
         }
     }
 
@@ -85,13 +77,13 @@ public final class CapacityReport {
                 .forEach(key -> keys.put(key.getKey(), key.getValue()));
     }
 
-    public CapacityFigures figures(RequestLedger ledger, Cluster cluster) {
+    public CapacityFigures figures(RequestLedger ledger) {
         return new CapacityFigures(
                 remark(),
                 warmUpRemark(ledger),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),
-                ClusterHooks.of(cluster).backends(scenario.warmUp()));
+                played.system().hooks().backends(scenario.warmUp()));
     }
 
     /** Reports the requests of the warm-up that did not succeed in time, because no metric includes them. */
@@ -109,7 +101,7 @@ public final class CapacityReport {
         return new ServerLoad(
                 server.node().name(),
                 usage.cores(),
-                Overloads.percent(usage.busyNanos(), simulation.now() * usage.cores()),
+                Overloads.percent(usage.busyNanos(), played.endedAt() * usage.cores()),
                 usage.longestQueue(),
                 usage.handledMessages(),
                 usage.lostMessages());
@@ -140,9 +132,7 @@ public final class CapacityReport {
 
     /** Returns notices about settings of the CPU that had no effect. */
     List<String> notices() {
-        Set<String> unseen = new TreeSet<>();
-        scenario.cpu().ifPresent(cpu -> unseen.addAll(cpu.kinds().keySet()));
-        servers.forEach(server -> unseen.retainAll(simulation.unseenKinds(server.node())));
+        Set<String> unseen = played.system().unseenKinds();
         return unseen.isEmpty()
                 ? List.of()
                 : List.of("'cpu.kinds' lists " + String.join(", ", unseen) + ", but no server received such a message");

@@ -17,7 +17,7 @@ final class ClientsByZone {
 
     /** Returns the results of each zone with clients, in alphabetical order. */
     static List<ZoneFigures> of(PlayedRun played, MeasuredRequests requests) {
-        History history = played.setup().simulation().history();
+        History history = played.history();
         List<ZoneFigures> figures = new ArrayList<>();
         for (String zone : history.zones()) {
             Predicate<Operation> isHere = operation -> zone.equals(history.zoneOf(operation.client()));
@@ -25,7 +25,7 @@ final class ClientsByZone {
             List<LatencyFigures> latency = LatencyFigures.of(here.successful());
             figures.add(new ZoneFigures(
                     zone,
-                    (int) played.clients().stream()
+                    (int) played.clients().ids().stream()
                             .filter(client -> zone.equals(history.zoneOf(client.name())))
                             .count(),
                     OperationCounts.of(history.only(isHere)),

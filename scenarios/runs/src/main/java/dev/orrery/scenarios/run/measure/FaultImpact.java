@@ -8,7 +8,6 @@ import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.scenarios.run.measure.Stretches.Stretch;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.scenarios.run.play.RunSetup;
 import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.fault.ExecutedFault;
@@ -48,7 +47,7 @@ public final class FaultImpact {
     private static final String ZONE = "zone ";
 
     private final PlayedRun played;
-    private final RunSetup setup;
+
     private final MeasuredRequests metrics;
     private final Stretches stretches;
     private final String operation;
@@ -74,7 +73,7 @@ public final class FaultImpact {
 
     public FaultImpact(PlayedRun played, MeasuredRequests metrics) {
         this.played = played;
-        setup = played.setup();
+
         this.metrics = metrics;
         stretches = metrics.stretches();
         operation = metrics.mainOperation();
@@ -100,20 +99,31 @@ public final class FaultImpact {
         return lowest;
     }
 
+    /** Returns the numbers of each period. */
     public ImpactTable table() {
+        return table((row, harmed) -> null, periods -> List.of());
+    }
+
+    /** Returns the numbers, with the details that only a report needs: where the requests waited, and the recorded facts. */
+    ImpactTable detailedTable() {
+        return table(this::harm, this::facts);
+    }
+
+    private ImpactTable table(
+            BiFunction<Row, List<Request>, @Nullable Harm> harm, Function<List<ImpactPeriod>, List<Fact>> facts) {
         if (metrics.ledger().all().isEmpty()) {
             return ImpactTable.NONE;
         }
         List<ImpactPeriod> periods =
-                new ArrayList<>(rows().stream().map(this::period).toList());
-        Map<String, String> idle = setup.faults().withoutEffect();
-        setup.faults().executed().stream()
-                .filter(fault -> idle.containsKey(fault.id())
-                        && fault.at() < setup.simulation().now())
-                .forEach(fault ->
-                        periods.add(ImpactPeriod.withoutEffect(fault, label(fault.at() - 1, List.of(fault)))));
+                new ArrayList<>(rows().stream().map(row -> period(row, harm)).toList());
+        played.faults().executed().stream()
+                .filter(fault ->
+                        played.faults().withoutEffect().containsKey(fault.id()) && fault.at() < played.endedAt())
+                .forEach(fault -> periods.add(
+                        ImpactPeriod.withoutEffect(fault, new FaultLabels(played).at(fault.at() - 1, List.of(fault)))));
         periods.sort(Comparator.comparingLong(ImpactPeriod::from));
-        return new ImpactTable(operation, periods, atLeastFrom(), List.copyOf(openOutages), slowFrom, facts(periods));
+        return new ImpactTable(
+                operation, periods, metrics.atLeastFrom(), List.copyOf(openOutages), slowFrom, facts.apply(periods));
     }
 
     /** Returns the time without a fault, and then the stretches. The former includes each harmless stretch that follows a fault's end. */
@@ -125,8 +135,7 @@ public final class FaultImpact {
         }
         metrics.noticeableOutages()
                 .forEach(outage -> rows.get(indexOf(outage)).outages().add(outage));
-        for (String zone :
-                setup.options().reports() ? setup.simulation().history().zones() : List.<String>of()) {
+        for (String zone : played.history().zones()) {
             MeasuredRequests ofZone = metrics.inZone(zone);
             for (Outage outage : ofZone.noticeableOutages()) {
                 rows.get(indexOf(outage)).zoneOutages().merge(ZONE + zone, length(outage, ofZone), FaultImpact::longer);
@@ -160,12 +169,12 @@ public final class FaultImpact {
                     && request.arrivedAt() >= metrics.ledger().from();
         }
         return request.latency() - request.workNanos() >= slowFrom
-                && request.timeout() <= setup.scenario().workload().timeout()
+                && request.timeout() <= played.scenario().workload().timeout()
                 && (metrics.lockStep(request.name()) != LockStep.ACQUIRE
                         || request.sentAt() - request.dueAt() >= slowFrom);
     }
 
-    private ImpactPeriod period(Row row) {
+    private ImpactPeriod period(Row row, BiFunction<Row, List<Request>, @Nullable Harm> harm) {
         RequestLedger ledger = metrics.ledger().with(row.requests());
         List<ExecutedFault> faults = row.faults();
         long from = row.stretch().from();
@@ -175,12 +184,12 @@ public final class FaultImpact {
                 .orElse(null);
         List<Request> harmed = ledger.only(this::isHarmed).due();
         long until = faults.stream().mapToLong(ExecutedFault::activeUntil).max().orElse(Long.MAX_VALUE);
-        boolean isReported = setup.options().reports();
+
         return new ImpactPeriod(
                 faults.stream().map(ExecutedFault::id).toList(),
                 kinds(faults.stream()),
                 kinds(row.stretch().active().stream().filter(fault -> fault.at() < from)),
-                label(from, faults),
+                new FaultLabels(played).at(from, faults),
                 from,
                 until == Long.MAX_VALUE ? null : until,
                 faults.isEmpty()
@@ -194,13 +203,9 @@ public final class FaultImpact {
                 p99(ledger),
                 outage,
                 faults.isEmpty() ? null : recovery(row, harmed),
-                isReported ? parts(row, outage, ledger) : Map.of(),
+                parts(row, outage, ledger),
                 row.zoneOutages(),
-                isReported ? harm(row, harmed) : null);
-    }
-
-    private String label(long time, List<ExecutedFault> faults) {
-        return setup.options().reports() ? new FaultLabels(played).at(time, faults) : "";
+                harm.apply(row, harmed));
     }
 
     /**
@@ -249,7 +254,7 @@ public final class FaultImpact {
                                 && clients.size() < clients(row.requests()).size()
                         ? clients
                         : List.of(),
-                new RequestWaits(setup)
+                new RequestWaits(played)
                         .shares(
                                 harmed.isEmpty()
                                         ? outages.stream()
@@ -257,7 +262,10 @@ public final class FaultImpact {
                                                 .distinct()
                                                 .toList()
                                         : harmed),
-                new LatencySplit(slow.stream().filter(Request::succeeded).toList(), List.of(), setup.latencyParts())
+                new LatencySplit(
+                                slow.stream().filter(Request::succeeded).toList(),
+                                List.of(),
+                                played.clients()::latencyParts)
                         .mean());
     }
 
@@ -265,7 +273,7 @@ public final class FaultImpact {
         return requests.stream()
                 .map(Request::client)
                 .distinct()
-                .map(setup.faults()::principal)
+                .map(played.faults()::principal)
                 .distinct()
                 .sorted()
                 .toList();
@@ -273,11 +281,9 @@ public final class FaultImpact {
 
     /** Returns the system's facts of the whole run, and what else was recorded while requests failed or were slow. */
     private List<Fact> facts(List<ImpactPeriod> periods) {
-        if (!setup.options().reports()) {
-            return List.of();
-        }
-        RecordedFacts system = setup.systemFacts();
-        BiFunction<Long, Long, Stream<Fact>> roles = setup.terms().facts(metrics.faults());
+
+        RecordedFacts system = played.systemFacts();
+        BiFunction<Long, Long, Stream<Fact>> roles = played.roles().terms().facts(metrics.faults());
         Set<Fact> facts = new LinkedHashSet<>(system.facts().get());
         for (ImpactPeriod period : periods) {
             Harm harm = period.harm();
@@ -288,15 +294,6 @@ public final class FaultImpact {
             }
         }
         return facts.stream().sorted(Comparator.comparingLong(Fact::from)).toList();
-    }
-
-    /** A sweep needs only the main operation. */
-    private Map<String, Long> atLeastFrom() {
-        return setup.options().reports()
-                ? metrics.atLeastFrom()
-                : metrics.atLeastFrom(metrics.ledger(), f, MetricValues.timed(metrics.ledger(), f))
-                        .map(nanos -> Map.of(operation, nanos))
-                        .orElse(Map.of());
     }
 
     private Measured length(Outage outage, MeasuredRequests seenBy) {
@@ -327,7 +324,7 @@ public final class FaultImpact {
         }
         long noticeable = (longest == null ? 0 : longest.nanos()) + ZoneFigures.MIN_OUTAGE_NANOS;
         Map<String, RequestCounts> zones =
-                counts(ledger, request -> ZONE + setup.simulation().history().zoneOf(request.client()));
+                counts(ledger, request -> ZONE + played.history().zoneOf(request.client()));
         if (differ(zones) || row.zoneOutages().values().stream().anyMatch(outage -> outage.nanos() >= noticeable)) {
             return zones;
         }

@@ -41,8 +41,8 @@ record FaultLabels(PlayedRun played) {
     private boolean sparesClients(ExecutedFault fault) {
         return fault.planned().fault().action() instanceof LinkFault link
                 && link.links().peers() == Links.Peers.SERVERS
-                && !played.clients().isEmpty()
-                && Collections.disjoint(fault.nodes(), played.clients());
+                && !played.clients().ids().isEmpty()
+                && Collections.disjoint(fault.nodes(), played.clients().ids());
     }
 
     /** Lists the nodes that faults hit, each with the exclusive role that it had then. */
@@ -64,15 +64,14 @@ record FaultLabels(PlayedRun played) {
     }
 
     private String role(String node, long time) {
-        boolean isResource = played.setup()
-                .scenario()
+        boolean isResource = played.scenario()
                 .system()
                 .resource()
                 .filter(resource -> resource.name().equals(node))
                 .isPresent();
         return isResource
                 ? " (resource)"
-                : played.setup()
+                : played.roles()
                         .terms()
                         .roleAt(node, time)
                         .map(role -> " (" + role + ")")

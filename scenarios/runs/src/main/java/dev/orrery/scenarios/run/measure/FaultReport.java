@@ -5,11 +5,12 @@ import dev.orrery.scenarios.language.Suggestion;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.run.play.FaultRecord;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.MessageTraffic;
-import dev.orrery.sim.Simulation;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Fault;
-import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Links.Direction;
 import dev.orrery.sim.fault.NetworkFault.Partition;
@@ -20,6 +21,7 @@ import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Describes the faults that were executed in a run. */
@@ -29,21 +31,29 @@ public final class FaultReport {
     private FaultReport() {}
 
     /** Returns the executed faults, and the planned faults and named messages that did not occur. */
-    static ExecutedPlan of(FaultInjector faults, Simulation simulation) {
+    static ExecutedPlan of(PlayedRun played) {
+        FaultRecord faults = played.faults();
         List<Step> steps = faults.executed().stream().map(FaultReport::step).toList();
         List<String> never = new ArrayList<>(faults.neverFired());
-        List<String> kinds = messageKinds(simulation);
-        simulation.unsentDeliveries().forEach(unsent -> never.add(neverSent(unsent, kinds)));
-        return new ExecutedPlan(steps, ScenarioWriter.faults(faults.executedPlan()), never, faults.heldBack());
+
+        played.events().unsent().forEach(unsent -> never.add(neverSent(unsent, played)));
+        return new ExecutedPlan(
+                steps,
+                ScenarioWriter.faults(faults.executedPlan()),
+                never,
+                faults.heldBack(),
+                faults.executed().stream()
+                        .flatMap(fault -> Stream.ofNullable(
+                                        faults.withoutEffect().get(fault.id()))
+                                .map(reason -> FaultWarning.ofStep(
+                                        fault.id(), fault.planned().fault().kind(), reason)))
+                        .toList());
     }
 
-    /** Returns the types of the messages that were sent. */
-    public static List<String> messageKinds(Simulation simulation) {
-        return simulation.traffic().stream().map(MessageTraffic::kind).toList();
-    }
-
-    /** Describes a message that the scenario names but no node sent, given the types that were sent. */
-    public static String neverSent(Delivery unsent, List<String> kinds) {
+    /** Describes a message that the scenario names but no node sent. */
+    public static String neverSent(Delivery unsent, PlayedRun played) {
+        List<String> kinds =
+                played.events().traffic().stream().map(MessageTraffic::kind).toList();
         String meant = kinds.contains(unsent.kind())
                 ? ""
                 : Suggestion.nearest(unsent.kind(), kinds)

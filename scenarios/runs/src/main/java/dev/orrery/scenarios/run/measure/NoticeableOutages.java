@@ -47,14 +47,14 @@ final class NoticeableOutages {
     NoticeableOutages(MeasuredRequests requests, PlayedRun played) {
         this.requests = requests;
         this.played = played;
-        facts = played.setup().facts();
+        facts = played.facts();
         faults = new Spans<>(
                 requests.faults(), ExecutedFault::at, fault -> Math.max(fault.at(), fault.activeUntil() - 1));
         // Clients that sent none of these requests, as in another zone.
         Set<String> others = new TreeSet<>();
-        played.clients().forEach(client -> others.add(client.name()));
+        played.clients().ids().forEach(client -> others.add(client.name()));
         requests.ledger().all().forEach(request -> others.remove(request.client()));
-        for (RoleChange change : played.setup().reports().roles()) {
+        for (RoleChange change : played.roles().reports().roles()) {
             if (RoleRank.of(change.role()) == RoleRank.FIRST && !others.contains(change.node())) {
                 turns.put(change.at(), change.node() + " became " + change.role());
             }
@@ -72,7 +72,7 @@ final class NoticeableOutages {
                             outage.to(),
                             "",
                             activeAt(outage.from()),
-                            reason(outage.from(), outage.to(), new RequestWaits(played.setup()).shares(waiting)),
+                            reason(outage.from(), outage.to(), new RequestWaits(played).shares(waiting)),
                             end(outage),
                             longest(waiting));
                 })
@@ -132,9 +132,7 @@ final class NoticeableOutages {
     /** Describes the last end of a fault, or the last change to an exclusive role, before the first response. */
     private String end(Outages.Outage outage) {
         if (!outage.answered()) {
-            return outage.to() == played.setup().simulation().now()
-                    ? WITH_THE_RUN
-                    : "with its last request, so the recovery is unknown";
+            return outage.to() == played.endedAt() ? WITH_THE_RUN : "with its last request, so the recovery is unknown";
         }
         Map.Entry<Long, String> last = turns.floorEntry(outage.to());
         if (last == null || last.getKey() <= outage.from()) {

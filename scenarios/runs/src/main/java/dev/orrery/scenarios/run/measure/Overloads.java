@@ -1,16 +1,17 @@
 package dev.orrery.scenarios.run.measure;
 
-import dev.orrery.sim.Simulation;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuUsage;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.schedule.Schedule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The servers of a finished run that were busy without a pause while messages waited. Times are in virtual nanoseconds. */
-record Overloads(Simulation simulation, Schedule schedule) {
+record Overloads(PlayedRun played) {
     private static final int FULL_PERCENT = 99;
 
     /** The percentage of a run for which a server must be full to count as overloaded. */
@@ -20,16 +21,15 @@ record Overloads(Simulation simulation, Schedule schedule) {
     String inRun() {
         List<String> names = new ArrayList<>();
         int queue = 0;
-        for (NodeId node : simulation.nodes()) {
-            CpuUsage usage = simulation.cpuUsage(node);
-            if (usage != null
-                    && (usage.lostMessages() > 0 || 100 * full(usage) >= OVERLOADED_PERCENT * simulation.now())) {
-                names.add(node.name());
+        for (Map.Entry<NodeId, CpuUsage> server : played.system().cpus().entrySet()) {
+            CpuUsage usage = server.getValue();
+            if (usage.lostMessages() > 0 || 100 * full(usage) >= OVERLOADED_PERCENT * played.endedAt()) {
+                names.add(server.getKey().name());
                 queue = Math.max(queue, usage.longestQueue());
             }
         }
         // Other schedules hold events back, so queues grow without any load.
-        return names.isEmpty() || !schedule.equals(Schedule.TIME)
+        return names.isEmpty() || !played.scenario().schedule().equals(Schedule.TIME)
                 ? ""
                 : Counted.some(names) + (names.size() == 1 ? " was" : " were") + " overloaded, with up to "
                         + Counted.of(queue, "message") + " waiting for the CPU";
@@ -39,12 +39,12 @@ record Overloads(Simulation simulation, Schedule schedule) {
         long width = usage.windowNanos();
         return IntStream.range(0, usage.windows())
                 .filter(i -> usage.longestQueue(i) > 1 && busyPercent(usage, i) >= FULL_PERCENT)
-                .mapToLong(i -> Math.min(width, simulation.now() - i * width))
+                .mapToLong(i -> Math.min(width, played.endedAt() - i * width))
                 .sum();
     }
 
     int busyPercent(CpuUsage usage, int window) {
-        long length = Math.min(usage.windowNanos(), simulation.now() - window * usage.windowNanos());
+        long length = Math.min(usage.windowNanos(), played.endedAt() - window * usage.windowNanos());
         return percent(usage.busyNanos(window), length * usage.cores());
     }
 

@@ -10,12 +10,12 @@ import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.MetricFigures;
 import dev.orrery.scenarios.result.Outage;
+import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult.MessageCounts;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.scenarios.run.play.RunSetup;
-import dev.orrery.sim.Simulation;
 import dev.orrery.sim.exhibit.Exhibit;
+import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
@@ -36,7 +36,7 @@ public record ReportFigures(
         List<LatencyBreakdown> breakdown,
         List<Outage> outages,
         List<Outage> partialOutages,
-        List<String> unrecovered,
+
         ImpactTable impact,
         List<ZoneFigures> zones,
         AttemptFigures attempts,
@@ -45,74 +45,82 @@ public record ReportFigures(
         MetricFigures metrics,
         CapacityFigures capacity,
         @Nullable Ring ring,
+        @Nullable LoadBalance balance,
+        RequestFigures requests,
         List<Exhibit> exhibits,
         List<String> notices) {
 
-    private static final ReportFigures NONE = new ReportFigures(
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            ImpactTable.NONE,
-            List.of(),
-            AttemptFigures.NONE,
-            ExecutedPlan.NONE,
-            List.of(),
-            MetricFigures.NONE,
-            CapacityFigures.NONE,
-            null,
-            List.of(),
-            List.of());
+    /** Returns the figures of a run without a report. */
+    public static ReportFigures counting(MeasuredRun run) {
+        return new ReportFigures(
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                ImpactTable.NONE,
+                List.of(),
+                AttemptFigures.NONE,
+                ExecutedPlan.NONE,
+                List.of(),
+                MetricFigures.NONE,
+                CapacityFigures.NONE,
+                null,
+                null,
+                RequestFigures.counting(run.requests().ledger()),
+                List.of(),
+                List.of());
+    }
 
-    /** Measures a run at its end. */
-    static ReportFigures of(PlayedRun played, MeasuredRequests requests) {
-        RunSetup setup = played.setup();
-        if (!setup.options().reports()) {
-            return NONE;
-        }
-        Scenario scenario = setup.scenario();
-        Simulation simulation = setup.simulation();
-        History history = simulation.history();
-        long end = simulation.now();
-        CapacityReport load = new CapacityReport(scenario, simulation);
+    /** Adds the details of a report to the measurements of a run. */
+    public static ReportFigures of(MeasuredRun run) {
+        PlayedRun played = run.played();
+        MeasuredRequests requests = run.requests();
+        Scenario scenario = played.scenario();
+        History history = played.history();
+        long end = played.endedAt();
+        CapacityReport load = new CapacityReport(played);
         List<Exhibit> exhibits = new ArrayList<>(load.exhibits());
-        exhibits.addAll(setup.hooks().exhibits());
+        exhibits.addAll(played.system().hooks().exhibits());
         List<String> notices = new ArrayList<>();
         mostFrequentError(history)
                 .filter(error -> 2 * error.getValue() > history.size())
                 .ifPresent(error -> notices.add("most operations did not succeed: " + error.getKey()));
         notices.addAll(load.notices());
         if (scenario.system().program().isPresent() || scenario.workload().provider() instanceof Broadcast) {
-            cost(scenario, setup, setup.measuredOperations()).ifPresent(notices::add);
+            cost(played).ifPresent(notices::add);
         }
         RequestLedger successful = requests.successful();
         List<LatencyFigures> latency = LatencyFigures.of(successful);
-        ImpactTable impact = new FaultImpact(played, requests).table();
+        ImpactTable impact = new FaultImpact(played, requests).detailedTable();
         NoticeableOutages outages = new NoticeableOutages(requests, played);
         return new ReportFigures(
                 latency,
-                new LatencySplit(successful.due(), requests.ledger().sent(), setup.latencyParts()).of(latency),
+                new LatencySplit(successful.due(), requests.ledger().sent(), played.clients()::latencyParts)
+                        .of(latency),
                 outages.all(),
                 outages.partial(impact),
-                WaitingRequests.of(played).unrecovered(requests.waiting(), 0),
                 impact,
                 ClientsByZone.of(played, requests),
-                AttemptFigures.of(history, played.retries(), scenario.warmUp(), end),
-                FaultReport.of(setup.faults(), simulation),
-                messages(simulation),
-                MetricFigures.of(simulation.metrics(), end),
-                load.figures(requests.ledger(), setup.cluster()),
-                setup.hooks().ring(history),
+                AttemptFigures.of(history, played.clients().retries(), scenario.warmUp(), end),
+                FaultReport.of(played),
+                messages(played),
+                MetricFigures.of(played.system().metrics(), end),
+                load.figures(requests.ledger()),
+                played.system().hooks().ring(history),
+                run.metrics().balance().orElse(null),
+                RequestFigures.of(requests.ledger()),
                 exhibits,
                 notices);
     }
 
     /** Returns the metrics by which the Fly.io challenges judge a solution; empty if there was no operation. */
-    private static Optional<String> cost(Scenario scenario, RunSetup setup, List<Operation> measured) {
+    private static Optional<String> cost(PlayedRun played) {
+        List<Operation> measured = played.history().operations().stream()
+                .filter(operation -> operation.intendedAt() >= played.scenario().warmUp())
+                .toList();
         LatencyDistribution stable = LatencyDistribution.of(StableLatencies.of(measured, add -> true));
         MetricKind measure = MetricKind.MAELSTROM_MESSAGES;
-        return MetricValues.messagesPerOperation(measure, scenario, setup.simulation(), setup.cluster())
+        return MetricValues.messagesPerOperation(measure, played)
                 .map(messages -> measure.word() + " " + measure.unit().rounded(messages)
                         + (stable.count() == 0
                                 ? ""
@@ -131,8 +139,8 @@ public record ReportFigures(
         return reasons.entrySet().stream().max(Map.Entry.comparingByValue());
     }
 
-    private static List<MessageCounts> messages(Simulation simulation) {
-        return simulation.traffic().stream()
+    private static List<MessageCounts> messages(PlayedRun played) {
+        return played.events().traffic().stream()
                 .map(kind ->
                         new MessageCounts(kind.kind(), kind.sent(), kind.delivered(), kind.lost(), kind.duplicated()))
                 .toList();

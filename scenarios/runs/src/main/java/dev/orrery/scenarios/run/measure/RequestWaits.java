@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.run.measure;
 
 import dev.orrery.scenarios.result.WaitShare;
-import dev.orrery.scenarios.run.play.RunSetup;
+import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.latency.CriticalPaths;
 import dev.orrery.sim.latency.Wait;
 import dev.orrery.sim.latency.Wait.Kind;
@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The places at which the failed and slow requests of a run waited. Only a run with reports records them. */
-public record RequestWaits(RunSetup setup) {
+public record RequestWaits(PlayedRun played) {
     /** Returns the waits of a request, whose sum is its latency; empty if they are unknown. */
     public List<Wait> of(Request request) {
-        CriticalPaths paths = setup.simulation().criticalPaths();
+        CriticalPaths paths = played.clients().paths();
         List<Wait> waits =
                 new ArrayList<>(paths != null && request.wasSent() ? paths.waitsOf(request.index()) : List.of());
         if (waits.isEmpty() && request.endedAt() > request.sentAt()) {
@@ -46,11 +46,12 @@ public record RequestWaits(RunSetup setup) {
 
     /** Returns the name of a timer that a user can set; empty for others. The driver's timeout replaces the system's, but its timer keeps the name. */
     private String setting(String timer) {
-        if (timer.equals("client-retry") && setup.scenario().workload().driver().attemptTimeoutNanos() > 0) {
+        if (timer.equals("client-retry")
+                && played.scenario().workload().driver().attemptTimeoutNanos() > 0) {
             return "attempt-timeout";
         }
         boolean isOption = !timer.isEmpty()
-                && setup.scenario().system().provider().options().stream()
+                && played.scenario().system().provider().options().stream()
                         .anyMatch(option -> option.name().equals(timer));
         return isOption || timer.equals(WaitShare.REQUEST_TIMER) ? timer : "";
     }

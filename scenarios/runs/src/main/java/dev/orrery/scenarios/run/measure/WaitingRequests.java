@@ -3,8 +3,6 @@ package dev.orrery.scenarios.run.measure;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.scenarios.run.play.RunKind;
-import dev.orrery.scenarios.run.play.RunSetup;
 import dev.orrery.sim.check.ScopedOutage;
 import dev.orrery.sim.collection.Spans;
 import dev.orrery.sim.exhibit.LockTerm;
@@ -16,10 +14,8 @@ import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.time.Durations;
-import dev.orrery.sim.workload.Clients;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +24,13 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The selection of the requests from which outages are computed. A lock is available while its holder works, even if that work never
  * completes. A long poll says nothing about availability, and a dead or paused client does not wait for the system.
  */
-public final class WaitingRequests {
+final class WaitingRequests {
     /** The number of critical sections that must fail in a row to make a lock unavailable. */
     private static final int MIN_IN_VAIN = 3;
 
@@ -57,20 +52,19 @@ public final class WaitingRequests {
     private final Spans<ExecutedFault> pauses;
     final Stretches stretches;
     private final long handOverNanos;
-    private final RunSetup setup;
-    private final Predicate<String> isLongPoll;
+
+    private final PlayedRun played;
     final long endedAt;
 
-    WaitingRequests(RunSetup setup, Map<Integer, Long> workStarts, Predicate<String> isLongPoll) {
-        this.setup = setup;
-        this.workStarts = workStarts;
-        this.isLongPoll = isLongPoll;
-        List<LockTerm> terms = setup.hooks().lockTerms();
-        faults = setup.faults().effective();
+    WaitingRequests(PlayedRun played) {
+        this.played = played;
+        workStarts = played.clients().workStarts();
+        List<LockTerm> terms = played.system().hooks().lockTerms();
+        faults = played.faults().effective();
         isLock = !terms.isEmpty();
         handOverNanos =
-                handOverNanos(setup.scenario().system(), setup.scenario().workload());
-        endedAt = setup.simulation().now();
+                handOverNanos(played.scenario().system(), played.scenario().workload());
+        endedAt = played.endedAt();
         stretches = new Stretches(faults, endedAt);
         faultTimes = new Spans<>(faults, ExecutedFault::at, ExecutedFault::activeUntil);
         pauses = new Spans<>(
@@ -91,7 +85,7 @@ public final class WaitingRequests {
         }
     }
 
-    public List<Request> of(RequestLedger ledger) {
+    List<Request> of(RequestLedger ledger) {
         List<Request> waiting = new ArrayList<>(ledger.all().size());
         BitSet futile = isLock ? futileWork(ledger) : new BitSet();
         long delayedRelease =
@@ -139,18 +133,17 @@ public final class WaitingRequests {
 
     /** Omits the waits of the {@link CutOffClients}; empty if there are no such clients. */
     List<Request> withoutCutOffClients(List<Request> waiting) {
-        return CutOffClients.without(waiting, stretches, setup.faults()::principal);
+        return CutOffClients.without(waiting, stretches, played.faults()::principal);
     }
 
-    /** Returns the clients and keys that never succeeded again although others did, judged from a time in nanoseconds on. */
-    public List<String> unrecovered(List<Request> waiting, long from) {
-        long timeout = setup.scenario().workload().timeout();
+    /** Returns the clients and keys that never succeeded again although others did. */
+    List<String> unrecovered(List<Request> waiting) {
+        long timeout = played.scenario().workload().timeout();
         // Which of a client's concurrent requests fail is arbitrary, so its stand-ins count as the client itself.
         List<Request> byClient = withoutLostRaces(waiting).stream()
-                .map(request -> request.by(setup.faults().principal(request.client())))
+                .map(request -> request.by(played.faults().principal(request.client())))
                 .toList();
-        List<ScopedOutage> found =
-                ScopedOutage.find(byClient, setup.simulation().history(), from, timeout, endedAt);
+        List<ScopedOutage> found = ScopedOutage.find(byClient, played.history(), 0, timeout, endedAt);
         // A rare key may simply have had no request since the other keys recovered. A client's recovery says nothing
         // about a key.
         Map<Boolean, Long> recoveredAt = new TreeMap<>();
@@ -172,9 +165,9 @@ public final class WaitingRequests {
     }
 
     /** Omits the attempts to acquire a lock that one client held for most of their wait, as the attempts of a standby. */
-    public List<Request> withoutLostRaces(List<Request> waiting) {
+    List<Request> withoutLostRaces(List<Request> waiting) {
         NavigableMap<Long, Long> terms = new TreeMap<>();
-        setup.hooks().lockTerms().forEach(term -> terms.put(term.from(), term.claimedUntil()));
+        played.system().hooks().lockTerms().forEach(term -> terms.put(term.from(), term.claimedUntil()));
         return !isLock
                 ? waiting
                 : waiting.stream()
@@ -203,18 +196,16 @@ public final class WaitingRequests {
 
     @Nullable
     LockStep lockStep(String f) {
-        return setup.scenario().system().hooks().lockStep(f);
+        return played.scenario().system().hooks().lockStep(f);
     }
 
     /** Returns whether a request says nothing about availability. */
     private boolean isNoEvidence(Request request) {
         LockStep step = lockStep(request.name());
-        return isLongPoll.test(request.name())
+        return played.clients().isLongPoll().test(request.name())
                 || ((step == LockStep.RELEASE || step == LockStep.EXTEND)
-                        && Boolean.FALSE.equals(setup.simulation()
-                                .history()
-                                .get(request.index())
-                                .output()));
+                        && Boolean.FALSE.equals(
+                                played.history().get(request.index()).output()));
     }
 
     private boolean isRelease(Request request) {
@@ -273,13 +264,5 @@ public final class WaitingRequests {
         Long failedAt = failures == null ? null : failures.ceiling(start);
         long end = start + request.workNanos();
         return failedAt == null ? end : Math.min(end, failedAt);
-    }
-
-    public static WaitingRequests of(PlayedRun played) {
-        RunKind kind = played.kind();
-        return new WaitingRequests(
-                played.setup(),
-                kind.clients().map(Clients::workStarts).orElse(Collections.emptyMap()),
-                kind::isLongPoll);
     }
 }

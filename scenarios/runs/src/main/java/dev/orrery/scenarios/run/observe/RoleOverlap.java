@@ -117,6 +117,13 @@ public final class RoleOverlap implements Observer {
         return nodes.size() > 1;
     }
 
+    /** Returns the overlap that lasts until the end of a run; empty if there is none. */
+    public Optional<Overlap> ongoing(long end) {
+        return isOngoing()
+                ? Optional.of(new Overlap(overlaps.get(overlaps.size() - 1).from(), end, nodes, latest))
+                : Optional.empty();
+    }
+
     private void change(NodeId node, long at) {
         if (nodes.remove(node)) {
             if (nodes.size() == 1) {

@@ -1,33 +1,65 @@
 package dev.orrery.scenarios.run.play;
 
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.run.observe.ExitReasons;
 import dev.orrery.sim.SimulationException;
-import dev.orrery.sim.check.Witness;
+import dev.orrery.sim.check.Fact;
+import dev.orrery.sim.check.RecordedFacts;
+import dev.orrery.sim.check.StallReason;
+import dev.orrery.sim.collection.Spans;
 import dev.orrery.sim.engine.RunEnd;
-import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.workload.Clients;
-import dev.orrery.sim.workload.RetryLog;
-import java.util.List;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.random.Seed;
+import java.util.Comparator;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run whose simulation has ended, but that has not been judged yet.
+ * The record of a finished run, which is all that the later stages see. Nothing in it changes after this stage. Times are in virtual
+ * nanoseconds.
  *
  * @param broken the exception that ended the run; null if there was none
+ * @param origin the time from which the scenario's times count
+ * @param course what drove the run, and how far that got
  */
 public record PlayedRun(
-        RunSetup setup, RunKind kind, RunEnd end, @Nullable SimulationException broken) {
-    public List<NodeId> clients() {
-        return kind.clients().map(Clients::ids).orElse(List.of());
+        Scenario scenario,
+        Seed seed,
+        RunEnd end,
+        @Nullable SimulationException broken,
+        long origin,
+        long endedAt,
+        EventRecord events,
+        ClientRecord clients,
+        FaultRecord faults,
+        RoleRecord roles,
+        SystemRecord system,
+        ProgramRecord programs,
+        Course course) {
+    /** Returns the operations of the clients. */
+    public History history() {
+        return clients.history();
     }
 
-    public RetryLog retries() {
-        return kind.clients().map(Clients::retries).orElseGet(RetryLog::new);
+    /** Returns what the system has recorded. If it gives no reason for a period, the processes that ended themselves are described. */
+    public RecordedFacts systemFacts() {
+        StallReason exits = new ExitReasons(programs.exits());
+        return new RecordedFacts(system.hooks()::facts, (from, to) -> {
+            String reason = system.stallReason().between(from, to);
+            return reason == null || reason.isEmpty() ? exits.between(from, to) : reason;
+        });
     }
 
-    /** Returns the linearization points that the system reports; empty if checks may not use them. */
-    public Witness witness() {
-        return setup.options().blind()
-                ? Witness.NONE
-                : kind.clients().map(Clients::witness).orElse(Witness.NONE);
+    /** Returns the facts by the start and end of a period: the system's facts, and the nodes with exclusive roles. */
+    public BiFunction<Long, Long, RecordedFacts> facts() {
+        RecordedFacts own = systemFacts();
+        Spans<Fact> recorded = new Spans<>(own.facts().get(), Fact::from, Fact::until);
+        BiFunction<Long, Long, Stream<Fact>> terms = roles.terms().facts(faults.effective());
+        return (from, to) -> new RecordedFacts(
+                () -> Stream.concat(recorded.during(from, to).stream(), terms.apply(from, to))
+                        .sorted(Comparator.comparingLong(Fact::from))
+                        .toList(),
+                own.further());
     }
 }

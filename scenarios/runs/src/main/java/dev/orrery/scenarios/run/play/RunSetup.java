@@ -2,7 +2,6 @@ package dev.orrery.scenarios.run.play;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
-import dev.orrery.scenarios.run.observe.ExitReasons;
 import dev.orrery.scenarios.run.observe.FieldState;
 import dev.orrery.scenarios.run.observe.NoteRecorder;
 import dev.orrery.scenarios.run.observe.OperationSteps;
@@ -17,14 +16,9 @@ import dev.orrery.sim.Scrutiny;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
 import dev.orrery.sim.check.Check;
-import dev.orrery.sim.check.Fact;
-import dev.orrery.sim.check.RecordedFacts;
-import dev.orrery.sim.check.StallReason;
-import dev.orrery.sim.collection.Spans;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
-import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Provenance;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.RandomStream;
@@ -32,23 +26,18 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.ClusterHooks;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiFunction;
-import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The fixed parts of one run: its simulation, cluster, fault injector and observers. A {@link RunKind} starts the nodes. */
-public final class RunSetup {
+final class RunSetup {
     private final Scenario scenario;
     private final Seed seed;
     private final RunOptions options;
 
     private final Simulation simulation;
     private final Cluster cluster;
-    private final IntFunction<long @Nullable []> latencyParts;
 
     private final NoteRecorder notes;
     private final ReportKeeper reports = new ReportKeeper();
@@ -75,7 +64,9 @@ public final class RunSetup {
         if (options.reports() || options.recording().steps()) {
             simulation.history().listen(operationSteps);
         }
-        latencyParts = options.reports() ? simulation.splitLatencies() : operation -> null;
+        if (options.reports()) {
+            simulation.splitLatencies();
+        }
         cluster = scenario.system().cluster();
         notes = new NoteRecorder(scenario.goals(), scenario.thresholds());
         observe();
@@ -191,15 +182,11 @@ public final class RunSetup {
         if (other != null) {
             simulation.observe(other);
         }
-        if (keepsLog()) {
+        // The verdicts on services quote the output of their programs.
+        if (scenario.system().hasServices()
+                || (options.reports() && scenario.system().isNative())) {
             simulation.observe(log);
         }
-    }
-
-    /** Returns whether the output of programs is recorded. The verdicts on services quote it. */
-    public boolean keepsLog() {
-        return scenario.system().hasServices()
-                || (options.reports() && scenario.system().isNative());
     }
 
     private long skew(String node) {
@@ -219,85 +206,51 @@ public final class RunSetup {
         return !options.progress().isCancelled() && simulation.digest().events() < options.maxEvents();
     }
 
-    public Scenario scenario() {
+    Scenario scenario() {
         return scenario;
     }
 
-    public Seed seed() {
+    Seed seed() {
         return seed;
     }
 
-    public RunOptions options() {
+    RunOptions options() {
         return options;
     }
 
-    public ProgramOutput log() {
+    ProgramOutput log() {
         return log;
     }
 
-    public OperationSteps operationSteps() {
+    OperationSteps operationSteps() {
         return operationSteps;
     }
 
-    public Simulation simulation() {
+    Simulation simulation() {
         return simulation;
     }
 
-    public Cluster cluster() {
+    Cluster cluster() {
         return cluster;
     }
 
-    public ClusterHooks hooks() {
+    ClusterHooks hooks() {
         return ClusterHooks.of(cluster);
     }
 
-    /** Returns what the system has recorded. If it gives no reason for a period, the processes that ended themselves are described. */
-    public RecordedFacts systemFacts() {
-        StallReason system = cluster.stallReason();
-        StallReason exits = new ExitReasons(simulation.exits());
-        return new RecordedFacts(hooks()::facts, (from, to) -> {
-            String reason = system.between(from, to);
-            return reason == null || reason.isEmpty() ? exits.between(from, to) : reason;
-        });
-    }
-
-    /** Returns the facts by the start and end of a period in virtual nanoseconds: those of the system, and the nodes with exclusive roles. */
-    public BiFunction<Long, Long, RecordedFacts> facts() {
-        RecordedFacts system = systemFacts();
-        Spans<Fact> recorded = new Spans<>(system.facts().get(), Fact::from, Fact::until);
-        BiFunction<Long, Long, Stream<Fact>> roles = terms.facts(faults.effective());
-        return (from, to) -> new RecordedFacts(
-                () -> Stream.concat(recorded.during(from, to).stream(), roles.apply(from, to))
-                        .sorted(Comparator.comparingLong(Fact::from))
-                        .toList(),
-                system.further());
-    }
-
-    public RoleTerms terms() {
+    RoleTerms terms() {
         return terms;
     }
 
-    public FaultInjector faults() {
+    FaultInjector faults() {
         return faults;
     }
 
-    /** Returns the parts of a successful operation's latency by its index; they are recorded only for a run with reports. */
-    public IntFunction<long @Nullable []> latencyParts() {
-        return latencyParts;
-    }
-
-    /** Returns the operations that were due after the warm-up. */
-    public List<Operation> measuredOperations() {
-        return simulation.history().operations().stream()
-                .filter(operation -> operation.intendedAt() >= scenario.warmUp())
-                .toList();
-    }
-
-    public NoteRecorder notes() {
+    NoteRecorder notes() {
         return notes;
     }
 
-    public ReportKeeper reports() {
+    ReportKeeper reports() {
         return reports;
     }
 }

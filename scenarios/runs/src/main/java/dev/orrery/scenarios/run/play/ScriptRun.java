@@ -5,7 +5,7 @@ import dev.orrery.sim.node.NodeId;
 import java.util.List;
 
 /** A run in which a test's code starts the nodes, injects the faults and makes the assertions. */
-public record ScriptRun(RunSetup setup, Script script, Stage stage) implements RunKind {
+record ScriptRun(RunSetup setup, Script script, Stage stage) implements RunKind {
     @Override
     public List<String> plannedClients() {
         return List.of();
@@ -15,6 +15,16 @@ public record ScriptRun(RunSetup setup, Script script, Stage stage) implements R
     public RunEnd play() {
         setup.recordProvenance();
         return stage.play(script);
+    }
+
+    @Override
+    public Course course() {
+        return new Course.OfScript(stage.thrown() == null ? null : stage.failureText());
+    }
+
+    @Override
+    public boolean hadTimeForFaults() {
+        return stage.isComplete();
     }
 
     @Override

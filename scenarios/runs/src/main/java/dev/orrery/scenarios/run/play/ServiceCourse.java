@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The record of how far a run with services got. Times are in nanoseconds.
  *
  * @param failure why the run ended early; null if nothing failed
+ * @param unseenPaths the paths that the failed program looked for, but that are not mounted
  * @param readyAt when the services were first ready; -1 if they never were
  * @param ranUntil when the command {@code run} finished; -1 if it did not
  * @param hasTestPassed whether all commands of the test have succeeded
@@ -21,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServiceCourse(
         @Nullable Failure failure,
+        String unseenPaths,
         long readyAt,
         long ranUntil,
         boolean hasTestPassed,
         boolean isComplete,
         List<ProcessExit> lateExits,
         Set<String> takenRoles,
-        @Nullable TestHistory history) {
+        @Nullable TestHistory history)
+        implements Course {
 
     /** The reason why the run ended early. */
     public record Failure(StandingCheck check, String message, NodeId node, long at) {}

@@ -133,9 +133,17 @@ final class ServiceRun implements RunKind, Observer {
     }
 
     @Override
-    public Optional<ServiceCourse> course() {
-        return Optional.of(new ServiceCourse(
-                failure, readyAt, ranUntil, hasTestPassed, isComplete, lateExits, takenRoles, history));
+    public Course course() {
+        String unseenPaths = failure == null
+                ? ""
+                : cluster.boot(failure.node()).unseenPaths().get();
+        return new ServiceCourse(
+                failure, unseenPaths, readyAt, ranUntil, hasTestPassed, isComplete, lateExits, takenRoles, history);
+    }
+
+    @Override
+    public boolean hadTimeForFaults() {
+        return !faults.core().isEmpty();
     }
 
     private boolean startServices() {

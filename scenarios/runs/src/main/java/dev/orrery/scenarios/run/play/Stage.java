@@ -107,7 +107,7 @@ public final class Stage {
     }
 
     /** Returns whether the script ran to its end. */
-    public boolean isComplete() {
+    boolean isComplete() {
         return end == RunEnd.REACHED;
     }
 

@@ -1,0 +1,32 @@
+package dev.orrery.scenarios.run.play;
+
+import dev.orrery.sim.BrokenInvariant;
+import dev.orrery.sim.Violation;
+import dev.orrery.sim.check.Disagreement;
+import dev.orrery.sim.check.Invariant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a run's record that depends on what drove it. */
+public sealed interface Course permits Course.OfWorkload, Course.OfScript, ServiceCourse {
+    /**
+     * A run with built-in clients.
+     *
+     * @param invariants the invariants by the names of their checks
+     * @param disagreements the differences between the healed replicas at the end; empty unless they have to converge
+     */
+    record OfWorkload(
+            Map<String, Invariant> invariants,
+            List<Violation> violations,
+            List<BrokenInvariant> brokenInvariants,
+            List<Disagreement> disagreements)
+            implements Course {}
+
+    /**
+     * A run that a test's code drove.
+     *
+     * @param failure what the script or a node has thrown; null if neither has failed
+     */
+    record OfScript(@Nullable String failure) implements Course {}
+}
