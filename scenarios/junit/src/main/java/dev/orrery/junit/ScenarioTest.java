@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Each file is a separate test. A saved case passes only if similar runs pass too: its neighbours, and seeds of the scenario that it was
  * shrunk from. The method is called for each of these runs. If they do not decide whether the bug is fixed, for example because
- * they fail another check, the test is reported as skipped, with the reason.
+ * they fail another check or are too few for a rare bug, the test is reported as skipped, with the reason.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

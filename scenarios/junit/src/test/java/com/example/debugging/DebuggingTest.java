@@ -61,6 +61,13 @@ final class DebuggingTest {
     }
 
     @Test
+    void tooFewSeedsDoNotShowTheFix() {
+        assertEquals(
+                TestAbortedException.class,
+                regression("fix", 1).thrown().orElseThrow().getClass());
+    }
+
+    @Test
     void casePassesAfterTheFix() {
         assertEquals(Optional.empty(), regression("fix", 20).thrown());
     }

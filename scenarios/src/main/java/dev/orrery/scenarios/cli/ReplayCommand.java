@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
             " 0:the run is identical, or all cases are fixed",
             " 1:a case still fails",
             " 2:the run does not exist or cannot be read",
-            " 3:the trace is truncated but identical so far, or no case fails but some no longer apply",
+            " 3:the trace is truncated but identical so far, or no case fails but some no longer apply or have only weak evidence of a fix",
             " 4:the run differs"
         },
         footer = {

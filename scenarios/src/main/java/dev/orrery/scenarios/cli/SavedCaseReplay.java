@@ -68,12 +68,9 @@ record SavedCaseReplay(
     private void print(Verdict verdict, int cases) {
         long weak = report.count(Outcome.WEAK_EVIDENCE);
         long failing = report.count(Verdict.FAIL);
-        long inapplicable = report.count(Verdict.INCONCLUSIVE);
-        String heading = verdict == Verdict.INCONCLUSIVE
-                ? output.symbols().uncertain("UNKNOWN")
-                : output.symbols().verdict(verdict);
-        output.print(List.of(heading + "  " + Format.count(cases, "case") + ": " + failing
-                + (failing == 1 ? " still fails, " : " still fail, ") + (report.count(Verdict.PASS) - weak) + " fixed, "
+        long inapplicable = report.count(Outcome.NO_LONGER_APPLIES);
+        output.print(List.of(output.symbols().verdict(verdict) + "  " + Format.count(cases, "case") + ": " + failing
+                + (failing == 1 ? " still fails, " : " still fail, ") + report.count(Outcome.FIXED) + " fixed, "
                 + (weak == 0 ? "" : weak + " with weak evidence, ")
                 + inapplicable
                 + (inapplicable == 1 ? " no longer applies" : " no longer apply")));

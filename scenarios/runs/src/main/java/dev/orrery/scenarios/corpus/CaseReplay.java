@@ -51,9 +51,11 @@ public record CaseReplay(
 
         /** Returns the verdict on a regression test with this outcome. */
         public Verdict verdict() {
-            return this == FIXED || this == WEAK_EVIDENCE
-                    ? Verdict.PASS
-                    : this == NO_LONGER_APPLIES ? Verdict.INCONCLUSIVE : Verdict.FAIL;
+            return switch (this) {
+                case FIXED -> Verdict.PASS;
+                case WEAK_EVIDENCE, NO_LONGER_APPLIES -> Verdict.INCONCLUSIVE;
+                default -> Verdict.FAIL;
+            };
         }
     }
 

@@ -134,7 +134,7 @@ public final class SimilarRuns {
                 rate == null
                         ? "the case does not record how rare its failure is"
                         : !rate.isKnown()
-                                ? "too few seeds ran to measure the failure rate when the case was saved, so the bug may only be hidden"
+                                ? "too few seeds ran to measure the failure rate when the case was saved, so the bug may only be hidden: restore the bug, and shrink the failure again"
                                 : rate.failed() + " of " + Counted.of(rate.runs(), "seed")
                                         + " failed when the case was saved"
                                         + (isWeak

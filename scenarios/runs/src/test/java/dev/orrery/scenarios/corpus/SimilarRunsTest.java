@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.corpus.CaseReplay.Outcome;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
@@ -74,6 +75,12 @@ final class SimilarRunsTest {
     @CsvSource({"3 of 3, FIXED", "3 of 4, WEAK_EVIDENCE", "0 of 2000, WEAK_EVIDENCE", "0 of 0, WEAK_EVIDENCE"})
     void sixSeedsShowOnlyTheFixOfAFrequentFailure(String rate, Outcome expected) throws InvalidCaseException {
         assertEquals(expected, replay(fixed(saved("n1"), "mutant: none").replace("3 of 3", rate)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FIXED, PASS", "WEAK_EVIDENCE, INCONCLUSIVE", "NO_LONGER_APPLIES, INCONCLUSIVE", "STILL_FAILS, FAIL"})
+    void onlyAFixPasses(Outcome outcome, Verdict expected) {
+        assertEquals(expected, outcome.verdict());
     }
 
     /** (70 / (70 + 121)) ^ 3 is just below 5%. */
