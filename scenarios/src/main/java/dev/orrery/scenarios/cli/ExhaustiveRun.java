@@ -22,7 +22,6 @@ import dev.orrery.sim.explore.Exploration.Ending;
 import dev.orrery.sim.explore.Model;
 import dev.orrery.sim.random.Seed;
 import java.nio.file.Path;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,7 +79,7 @@ record ExhaustiveRun(
         if (!output.quiet()) {
             output.print(summary.body(trace));
         }
-        output.print(List.of(summary.verdictLine()));
+        output.print(summary.verdict());
         if (search.verdict() != Verdict.PASS) {
             output.printField("reproduce", reproduction.typed());
         }

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -135,6 +137,34 @@ final class ExhaustiveRunTest {
                 "--bound",
                 "term=2");
         assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0 | description: default checks                                | 0 | pass         | ''
+            0 | checks: [election-safety]                                  | 3 | inconclusive | election-safety
+            2 | checks: [election-safety]                                  | 0 | pass         | ''
+            2 | checks: [election-safety, linearizable]                    | 3 | inconclusive | linearizable
+            0 | thresholds: {unavailable: < 1s}                            | 3 | inconclusive | unavailable
+            0 | expect: election-safety                                    | 3 | inconclusive | election-safety
+            0 | expect: linearizable                                       | 3 | inconclusive | linearizable
+            0 | expect: no-exception                                       | 1 | fail         | ''
+            2 | checks: [election-safety, linearizable]; expect: election-safety | 1 | fail | ''
+            """)
+    void searchPassesOnlyIfItTestedWhatTheScenarioAsksFor(
+            String timers, String keys, int exitCode, String verdict, String notTested) throws IOException {
+        String scenario = """
+                name: raft
+                system: {name: raft-kv, nodes: 2, options: {pre-vote: false}}
+                duration: 5s
+                workload: {name: register, clients: 1}
+                """ + keys.replace("; ", "\n");
+        Outcome outcome =
+                run(scenario, "--timers", timers, "--crashes", "0", "--clients", "0", "--bound", "term=2", "--json");
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+        JsonNode json = new JsonMapper().readTree(outcome.out());
+        assertEquals(verdict, json.path("verdict").asString());
+        assertEquals(notTested, String.join(" ", json.path("notTested").propertyNames()));
     }
 
     @Test

@@ -10,10 +10,10 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.explore.Bounds;
 import dev.orrery.sim.explore.Counterexample;
 import dev.orrery.sim.explore.Exploration;
-import dev.orrery.sim.explore.Exploration.Ending;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,14 +126,15 @@ public final class ExhaustiveSummary {
         lines.add(TextLayout.field(name, text));
     }
 
-    /** Returns the last line: the verdict. */
-    public String verdictLine() {
+    /** Returns the last lines: what the scenario asks for but the search did not test, and the verdict. */
+    public List<String> verdict() {
         Counterexample counterexample = found.counterexample();
         boolean passed = search.verdict() == Verdict.PASS;
         if (counterexample != null) {
-            return passed
-                    ? symbols.expectedFailure(counterexample.invariant() + " failed")
-                    : symbols.failure("FAILED") + "  " + counterexample.invariant() + " failed";
+            return List.of(
+                    passed
+                            ? symbols.expectedFailure(counterexample.invariant() + " failed")
+                            : symbols.failure("FAILED") + "  " + counterexample.invariant() + " failed");
         }
         String searched = found.complete() == 0
                 ? ""
@@ -147,10 +148,14 @@ public final class ExhaustiveSummary {
             case INTERRUPTED -> searched + "interrupted before the end";
             case VIOLATED -> throw new IllegalStateException("a violation without a counterexample");
         };
-        boolean interrupted = found.ending() == Ending.INTERRUPTED;
-        String missing = search.verdict() == Verdict.FAIL && !interrupted
+        String missing = search.verdict() == Verdict.FAIL
                 ? scenario.expectedFailure().orElse("") + " was expected to fail, but passed: "
                 : "";
-        return symbols.verdict(search.verdict(), interrupted) + "  " + missing + extent;
+        List<String> verdict = new ArrayList<>();
+        Map<String, String> notTested = search.notTested();
+        notTested.forEach((name, reason) -> verdict.add(TextLayout.field("not tested", name + ": " + reason)));
+        verdict.add(symbols.verdict(search.verdict()) + "  " + missing + extent
+                + (notTested.isEmpty() ? "" : "; the search did not test " + String.join(", ", notTested.keySet())));
+        return verdict;
     }
 }
