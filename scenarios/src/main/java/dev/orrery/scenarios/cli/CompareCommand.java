@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.cli.options.Converters;
@@ -28,7 +29,6 @@ import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -184,13 +184,12 @@ final class CompareCommand extends Subcommand {
                 print(comparison, reproduction, output);
             }
             Path page = folder.path().resolve(RunFolder.REPORT);
-            if (interruption.isRequested() && Files.exists(page)) {
-                output.report("this comparison was interrupted, so " + folder.path() + " still contains the earlier"
-                        + " comparison");
-            } else {
-                folder.write(comparison, reproduce(variants.values()), anywhere);
+            if (folder.keep(comparison, reproduce(variants.values()), anywhere)) {
                 output.printPath("report", page);
                 open.show(page);
+            } else {
+                output.report("note: this comparison ran fewer seeds than an earlier comparison, so " + folder.path()
+                        + " still covers " + Format.count(folder.earlier().seeds(), "seed"));
             }
             if (comparison.done() < seeds.count() && !json) {
                 output.printField("to resume", "run the same command with --resume");

@@ -3,8 +3,6 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.rerun.RecordedRun;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.seeds.Ending;
-import dev.orrery.scenarios.sweep.Summary;
 
 /** The exit codes of the commands, and the only place where a result becomes one. */
 final class ExitCode {
@@ -47,11 +45,6 @@ final class ExitCode {
     /** Returns the exit code of a run. */
     static int of(RunOutcome outcome) {
         return of(outcome.againstExpectation(), outcome.interrupted());
-    }
-
-    /** Returns the exit code of a sweep. */
-    static int of(Summary summary) {
-        return of(summary.verdict(), summary.ending() == Ending.INTERRUPTED);
     }
 
     /** Returns the exit code of a replayed run. */

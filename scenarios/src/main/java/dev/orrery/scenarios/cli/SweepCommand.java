@@ -278,7 +278,7 @@ final class SweepCommand extends Subcommand {
                 failures.saveCases(summary, cases, saved, note -> report("note: " + note));
             }
         }
-        return ExitCode.of(summary);
+        return ExitCode.of(summary.verdict(), interruption.isRequested());
     }
 
     private Part sweep(Subject subject, SweepFolder folder, Part state, CommandOutput output, Interruption interruption)

@@ -79,7 +79,7 @@ final class SweepMergeCommand extends Subcommand {
         new SweepOutput(output).end(summary, null, coverage);
         output.printPath("report", folder.report());
         output.printPath("summary", folder.summary());
-        return ExitCode.of(summary);
+        return ExitCode.of(summary.verdict());
     }
 
     private Part read(Path file) throws FolderException {

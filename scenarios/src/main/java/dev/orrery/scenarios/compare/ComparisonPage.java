@@ -60,9 +60,10 @@ public final class ComparisonPage {
                         table.columns().get(column),
                         row -> table.rows().get(row).get(column)));
         html.text("result", results::get).write(page.lead(table.name(), table.title()));
+        String ending = comparison.ending().words();
         page.note("Each variant ran with the same " + Format.count(comparison.done()) + " of the seeds "
                 + comparison.seeds()
-                + (comparison.done() < comparison.seeds().count() ? ". The comparison stopped early." : "."));
+                + (ending.isEmpty() ? "." : ". The comparison was " + ending + "."));
 
         comparison.warnings().forEach(page::warning);
         comparison.notes().forEach(page::note);

@@ -4,6 +4,9 @@ import dev.orrery.scenarios.compare.VariantCurves.Sums;
 import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.folder.Fingerprint;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.seeds.Ending;
+import dev.orrery.scenarios.seeds.ResultSize;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.request.RequestLedger;
@@ -63,6 +66,11 @@ public final class ComparisonState {
         return figures.size();
     }
 
+    synchronized ResultSize size() {
+        return new ResultSize(
+                done(), figures.values().stream().flatMap(List::stream).anyMatch(run -> run.verdict() == Verdict.FAIL));
+    }
+
     synchronized boolean has(long place) {
         return figures.containsKey(place);
     }
@@ -83,8 +91,8 @@ public final class ComparisonState {
     }
 
     /** Returns the differences that these runs show. */
-    synchronized Comparison compare() {
-        return new Comparison(variants, seeds, figures, curves);
+    synchronized Comparison compare(Ending ending) {
+        return new Comparison(variants, seeds, ending, figures, curves);
     }
 
     /**

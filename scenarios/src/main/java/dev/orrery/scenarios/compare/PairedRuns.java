@@ -36,13 +36,10 @@ public final class PairedRuns {
     public static <E extends Exception> Comparison compare(
             ComparisonState state, int jobs, long nanos, Progress progress, ParallelRuns.Saver<E> saver) throws E {
         Progress counted = (done, total) -> progress.report(state.done(), total);
-        new ParallelRuns(
-                        0,
-                        state.seeds().count(),
-                        new PairedRuns(state)::run,
-                        counted.cancelledWhen(progress::isCancelled))
-                .execute(jobs, nanos, saver);
-        return state.compare();
+        ParallelRuns runs = new ParallelRuns(
+                0, state.seeds().count(), new PairedRuns(state)::run, counted.cancelledWhen(progress::isCancelled));
+        runs.execute(jobs, nanos, saver);
+        return state.compare(runs.ending());
     }
 
     private void run(long place, Progress untilUnwanted) {

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.sweep;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.function.Function;
@@ -11,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes a summary as a JUnit report, the XML of Ant and Maven Surefire that build servers read. A sweep is one test
- * case: a failure if the sweep failed, and an error if it was inconclusive or interrupted.
+ * case: a failure if the sweep failed, and an error if it was inconclusive.
  */
 public final class JUnitReport {
     private JUnitReport() {}
@@ -34,13 +33,10 @@ public final class JUnitReport {
      * @param reproduction returns the command that reproduces the run of a seed
      */
     public static String of(Summary summary, double seconds, Function<Seed, String> reproduction) {
-        boolean failed = summary.verdict() == Verdict.FAIL;
-        boolean passed = summary.verdict() == Verdict.PASS && summary.ending() != Ending.INTERRUPTED;
         String scenario = summary.plan().scenario();
         String time = attribute("time", Format.decimals(seconds, 3));
-        TestCase test = new TestCase(
-                "sweep", failed ? Verdict.FAIL : passed ? Verdict.PASS : Verdict.INCONCLUSIVE, reasons(summary));
-        String stories = passed
+        TestCase test = new TestCase("sweep", summary.verdict(), reasons(summary));
+        String stories = summary.verdict() == Verdict.PASS
                 ? ""
                 : Stream.concat(summary.failures().stream(), summary.doubts().stream())
                         .map(group -> story(summary, group, reproduction))

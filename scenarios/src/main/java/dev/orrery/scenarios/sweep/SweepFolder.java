@@ -7,6 +7,7 @@ import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.seeds.ResultSize;
 import dev.orrery.scenarios.source.InputFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,13 +20,13 @@ import java.util.List;
 public final class SweepFolder {
     private final Path path;
     private final String suffix;
-    /** The state that an earlier command has left for the same sweep. */
-    private final Part earlier;
+    /** The size of the result that an earlier command has left for the same sweep. */
+    private final ResultSize earlier;
 
     private SweepFolder(Path path, SweepPlan plan) {
         this.path = path;
         this.suffix = plan.isWhole() ? "" : "-" + plan.part() + "-of-" + plan.of();
-        this.earlier = stored(plan);
+        this.earlier = size(new Summary(stored(plan)));
     }
 
     /**
@@ -57,9 +58,13 @@ public final class SweepFolder {
         }
     }
 
+    private static ResultSize size(Summary summary) {
+        return new ResultSize(summary.seeds(), summary.verdict() == Verdict.FAIL);
+    }
+
     /** Returns the number of seeds that an earlier command has run for the same sweep. */
     public long earlier() {
-        return earlier.done();
+        return earlier.seeds();
     }
 
     /** Returns the file with the state of the sweep, a {@link PartFile}. */
@@ -127,21 +132,20 @@ public final class SweepFolder {
      * @throws FolderException if the file cannot be written
      */
     public void save(long done, String part) throws FolderException {
-        if (done >= earlier()) {
+        if (new ResultSize(done, /* hasFailure= */ false).replaces(earlier)) {
             OutputFile.write(part(), OutputKind.SUMMARY, part);
         }
     }
 
     /**
-     * Writes the summary and the state of the sweep, unless an earlier command covered more seeds. A failure always replaces a pass.
+     * Writes the summary and the state of the sweep, if it {@linkplain ResultSize#replaces replaces} the earlier result.
      *
      * @param stored the groups whose examples get run directories, to which the report links
      * @return whether they were written
      * @throws FolderException if a file cannot be written
      */
     public boolean keep(Summary summary, List<Group> stored) throws FolderException {
-        boolean isNewFailure = summary.verdict() == Verdict.FAIL && new Summary(earlier).verdict() != Verdict.FAIL;
-        if (summary.seeds() < earlier() && !isNewFailure) {
+        if (!size(summary).replaces(earlier)) {
             return false;
         }
         try (Draft draft = Draft.begin(path, OutputKind.SUMMARY)) {

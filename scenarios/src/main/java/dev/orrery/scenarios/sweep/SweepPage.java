@@ -18,7 +18,6 @@ import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.sweep.SeedSpread.Sample;
 import dev.orrery.sim.random.Seed;
@@ -78,15 +77,11 @@ final class SweepPage {
 
     private void verdict() {
         boolean passed = summary.verdict() == Verdict.PASS;
-        if (passed && summary.ending() == Ending.INTERRUPTED) {
-            page.verdict(Verdict.INCONCLUSIVE, "interrupted");
-        } else {
-            page.verdict(
-                    summary.verdict(),
-                    passed && summary.shown() > 0
-                            ? "expected failure"
-                            : summary.verdict().word());
-        }
+        page.verdict(
+                summary.verdict(),
+                passed && summary.shown() > 0
+                        ? "expected failure"
+                        : summary.verdict().word());
         String success = summary.shown() > 0 ? summary.expectedFailures() : "Passed " + summary.passedSeeds();
         String ending = summary.ending().words();
         page.headline((passed

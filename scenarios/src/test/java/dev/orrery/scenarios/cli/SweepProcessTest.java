@@ -65,9 +65,10 @@ final class SweepProcessTest {
         started.interrupt();
         Program.Outcome outcome = started.end();
         assertEquals(130, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("\nINTERRUPTED  after "), outcome::out);
+        assertTrue(outcome.out().contains("\nINCONCLUSIVE  "), outcome::out);
         JsonNode summary = JsonMapper.shared().readTree(Files.readString(sweep.resolve("summary.json")));
         assertEquals("interrupted", summary.get("ending").asString());
+        assertEquals("inconclusive", summary.get("verdict").asString());
         long done = summary.get("seeds").asLong();
         assertTrue(done > 0, summary::toString);
         assertEquals(done, summary.get("passed").asLong());

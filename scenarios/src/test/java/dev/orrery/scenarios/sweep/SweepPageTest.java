@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.observe.RunOptions;
-import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.SeedSpread.Sample;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
@@ -61,14 +60,6 @@ final class SweepPageTest {
         assertTrue(page.contains("class=\"verdict fail\""));
         assertTrue(page.contains("orrery shrink forgetful.yaml --seed "
                 + new Seed(summary.failures().get(0).shortest()).brief()));
-    }
-
-    @Test
-    void interruptedSweepIsNotShownAsPassed() throws Exception {
-        Part part = Sweeps.sweep(Sweeps.CAREFUL, "4", 1);
-        Part interrupted = new Part(part.plan(), part.done(), part.tally(), Ending.INTERRUPTED);
-        assertTrue(new SweepPage(new Summary(part)).html().contains("class=\"verdict pass\""));
-        assertTrue(new SweepPage(new Summary(interrupted)).html().contains("class=\"verdict inconclusive\""));
     }
 
     @Test

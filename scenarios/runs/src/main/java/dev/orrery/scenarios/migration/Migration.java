@@ -32,6 +32,7 @@ public final class Migration {
         switch (json.text("format")) {
             case "orrery-result" -> ResultMigration.convert(json);
             case "orrery-sweep-part" -> SweepMigration.convert(json);
+            case "orrery-sweep" -> SweepMigration.convertSummary(json);
             default -> {}
         }
         return json.fields();

@@ -2,7 +2,7 @@ package dev.orrery.scenarios.migration;
 
 import java.util.List;
 
-/** The conversion of a sweep's {@code part.json} in format 1. */
+/** The conversion of a sweep's {@code part.json} and {@code summary.json} in format 1. */
 final class SweepMigration {
     private SweepMigration() {}
 
@@ -16,6 +16,13 @@ final class SweepMigration {
             tally.all("thresholds").forEach(byKey -> tally.fields().put("thresholds", named(byKey)));
             tally.all("faultWarnings.warning").forEach(SweepMigration::addTopic);
             tally.fields().putIfAbsent("untested", untested(tally));
+        }
+    }
+
+    /** Corrects the verdict of an interrupted sweep, which format 1 stored as a pass. */
+    static void convertSummary(StoredObject summary) {
+        if (summary.text("ending").equals("interrupted")) {
+            summary.fields().replace("verdict", "pass", "inconclusive");
         }
     }
 

@@ -65,6 +65,13 @@ final class MigrationTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"interrupted, pass, inconclusive", "interrupted, fail, fail", "time-limit, pass, pass"})
+    void interruptedSweepDoesNotPass(String ending, String stored, String expected) {
+        Map<?, ?> summary = migrated("orrery-sweep", "'ending': '%s', 'verdict': '%s'".formatted(ending, stored));
+        assertEquals(expected, summary.get("verdict"));
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             UNTIL_0_4 | workload: register | workload.clients | 5
             UNTIL_0_4 | workload: {name: register, zones: [a, b]} | workload.clients | 5

@@ -7,7 +7,6 @@ import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.sweep.FaultTable;
 import dev.orrery.scenarios.sweep.Group;
 import dev.orrery.scenarios.sweep.Outlook;
@@ -61,10 +60,6 @@ public final class SweepSummary {
     /** Returns the last line: the verdict. */
     public static String verdict(Summary summary, StatusSymbols symbols) {
         String words = String.join("; ", summary.reasons());
-        if (summary.ending() == Ending.INTERRUPTED) {
-            return symbols.uncertain("INTERRUPTED") + INDENT + "after " + Format.count(summary.seeds()) + " of "
-                    + Format.count(summary.plan().range().count(), "seed") + (words.isEmpty() ? "" : "; " + words);
-        }
         String ending = summary.ending().words().isEmpty()
                 ? ""
                 : "; " + summary.ending().words();
