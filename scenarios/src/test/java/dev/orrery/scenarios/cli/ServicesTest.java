@@ -289,7 +289,8 @@ final class ServicesTest extends ServiceRuns {
         orrery(1, "replay", file("second/cases"));
 
         Files.writeString(directory.resolve("second/worker.sh"), "sleep 999");
-        orrery(0, "replay", file("second/cases"), "--similar", "2");
+        orrery(3, "replay", file("second/cases"), "--similar", "2");
+        orrery(0, "replay", file("second/cases"), "--similar", "6");
     }
 
     @ParameterizedTest
