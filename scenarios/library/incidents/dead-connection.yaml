@@ -9,3 +9,4 @@ duration: 60s
 workload: {name: register, clients: 20, rate: 200/s, timeout: 2s, driver: {keepalive-timeout: 15m}}
 faults:
   - {kill: {target: {role: leader}}, at: 15s}
+thresholds: {unavailable: ">= 0s"}  # the outage may last until the end

@@ -9,3 +9,4 @@ duration: 30s
 warm-up: 1s
 disk: {capacity: 400kB}
 workload: {name: register, clients: 15, rate: 300/s, keys: {count: 3000}}
+thresholds: {unavailable: ">= 0s"}  # the outage may last until the end

@@ -24,5 +24,5 @@ faults:
         ]
       restart-after: 100ms
     at: 20s
-checks: [no-resurrection]
+checks: [no-exception]
 thresholds: {throughput: {limit: "> 1500/s", from: 32s}}

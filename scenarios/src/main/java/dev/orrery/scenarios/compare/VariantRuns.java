@@ -44,9 +44,20 @@ record VariantRuns(Variant variant, List<RunFigures> runs) {
         return runs.stream().filter(run -> run.verdictOf(kind) == verdict).count();
     }
 
+    /** Returns the warnings, followed by what took place in no seed. */
     Stream<String> warnings() {
+        return Stream.concat(findings().lines(runs.size()).stream(), findings().omitted(runs.size()).stream());
+    }
+
+    /** Returns whether all runs passed, and each fault, check and threshold took place in some of them. */
+    boolean hasPassed() {
+        return runs.stream().allMatch(run -> run.verdict() == Verdict.PASS)
+                && findings().omitted(runs.size()).isEmpty();
+    }
+
+    private FaultWarnings findings() {
         FaultWarnings warnings = new FaultWarnings();
         runs.forEach(run -> warnings.add(run.warnings(), null));
-        return warnings.lines(runs.size()).stream();
+        return warnings;
     }
 }

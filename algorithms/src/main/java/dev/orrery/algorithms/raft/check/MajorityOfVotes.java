@@ -21,8 +21,8 @@ final class MajorityOfVotes extends RaftInvariant<MajorityOfVotes.Memory> {
     /** The votes of a server, kept while it is down and even if its disk is replaced. */
     static final class Memory {
         long ledTerm;
-        /** The latest term that it was in. */
-        long term;
+        /** The latest term that it was in; -1 until the server was seen. */
+        long term = -1;
         /** The servers that it voted for in that term: more than one if its disk was replaced. */
         final Set<NodeId> votes = new TreeSet<>();
 
@@ -85,10 +85,10 @@ final class MajorityOfVotes extends RaftInvariant<MajorityOfVotes.Memory> {
                         + " could have voted for it";
     }
 
-    /** Whether a vote is known or cannot be ruled out, because the server has moved on to a later term. */
+    /** Whether a vote is known or cannot be ruled out, because the server has moved on to a later term or was not seen yet. A search shows the servers of a state one by one. */
     private boolean mayHaveVoted(NodeId voter, NodeId candidate, long term) {
         Memory memory = memory(voter);
-        return memory.term > term || (memory.term == term && memory.votes.contains(candidate));
+        return memory.term < 0 || memory.term > term || (memory.term == term && memory.votes.contains(candidate));
     }
 
     @Override

@@ -70,9 +70,4 @@ public record Subject(Scenario scenario, String text, String sha256) {
             throw new IllegalStateException("every Java has SHA-256", impossible);
         }
     }
-
-    /** Returns the checks that the scenario's author listed. */
-    public List<String> namedChecks() {
-        return scenario.listedChecks();
-    }
 }

@@ -50,9 +50,7 @@ final class FinalState {
             return Optional.empty();
         }
         return Optional.of(verdict(
-                "no request succeeded in the last " + Durations.brief(outage),
-                MetricKind.UNAVAILABLE,
-                "> " + Durations.format(timeout)));
+                "no request succeeded in the last " + Durations.brief(outage), MetricKind.UNAVAILABLE, ">= 0s"));
     }
 
     /** The test of services stops before they are healed and verified, so only its requests after the last fault show their final state. */
@@ -80,7 +78,7 @@ final class FinalState {
         return Optional.of(zones.isEmpty() ? run.requests().unrecovered() : zones)
                 .filter(scopes -> !scopes.isEmpty())
                 .map(scopes -> verdict(
-                        Counted.first(MAX_NAMES, scopes) + " never succeeded again", MetricKind.ANSWERED, "< 100%"));
+                        Counted.first(MAX_NAMES, scopes) + " never succeeded again", MetricKind.ANSWERED, "<= 100%"));
     }
 
     private Optional<CheckVerdict> missedPeriods() {
@@ -89,7 +87,7 @@ final class FinalState {
         if (last.missed() < MIN_MISSED_PERIODS || isAllowed(metric -> metric.kind() == MetricKind.MISSED_PERIODS)) {
             return Optional.empty();
         }
-        return Optional.of(verdict("the job missed its last periods", MetricKind.MISSED_PERIODS, "> 0"));
+        return Optional.of(verdict("the job missed its last periods", MetricKind.MISSED_PERIODS, ">= 0"));
     }
 
     private Optional<CheckVerdict> severalLeaders() {
@@ -108,7 +106,7 @@ final class FinalState {
                                         .toList()) + " were leaders from " + Durations.brief(overlap.from())
                                 + " to the end",
                         kind,
-                        "> " + Durations.format(timeout)));
+                        ">= 0s"));
     }
 
     private static boolean isAboutOutages(Metric metric) {
@@ -132,7 +130,6 @@ final class FinalState {
         return isHidden
                 ? Verdicts.omitted(name, finding + ", while a random fault was active: add a 'heal'")
                 : Verdicts.unknown(
-                        name,
-                        finding + "\nif you intend this, add: thresholds: {" + metric.word() + ": \"" + limit + "\"}");
+                        name, finding + "\nto allow this, add thresholds: {" + metric.word() + ": \"" + limit + "\"}");
     }
 }
