@@ -87,7 +87,7 @@ final class StateSpace {
         messages = new MessageTable(shapes, permutations);
         nodeStates = new NodeStates(model, bounds, shapes, permutations, messages);
         List<Supplier<Invariant>> withoutFingerprint = new ArrayList<>();
-        for (Supplier<Invariant> factory : model.invariants()) {
+        for (Supplier<Invariant> factory : model.startedInvariants()) {
             if (factory.get() instanceof Fingerprinted) {
                 stateful.add(new StatefulInvariant(factory, nodeStates, shapes, permutations, model.nodes()));
             } else {
