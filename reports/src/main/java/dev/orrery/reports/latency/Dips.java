@@ -102,6 +102,21 @@ final class Dips {
                         .toList();
     }
 
+    /**
+     * Returns whether a dip is a silence in which the clients waited for the server. Their last request is then in progress for most of
+     * it. Any other long request may be a download or a stream, which holds back no client.
+     */
+    static boolean isStall(Dip dip, RequestTable table, Timeline timeline) {
+        long middle = timeline.time((timeline.moments.start(dip.from) + timeline.moments.start(dip.until)) / 2);
+        return dip.inside.count == 0
+                && IntStream.range(0, table.size())
+                        .filter(request -> table.start(request) < middle)
+                        .boxed()
+                        .max(Comparator.comparingLong(table::start).thenComparingLong(table::duration))
+                        .filter(last -> table.start(last) + table.duration(last) > middle)
+                        .isPresent();
+    }
+
     /** Returns the dips in the hit rate of the endpoints that have both hits and misses. */
     static List<Dip> inHitRate(RequestTable table, Timeline timeline) {
         if (table.ownAnswers() == 0) {

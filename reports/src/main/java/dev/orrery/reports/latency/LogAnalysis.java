@@ -55,6 +55,10 @@ public final class LogAnalysis {
     final double correlation;
 
     final List<Dips.Dip> trafficDips;
+
+    /** The dips in the traffic that the server caused by not responding. */
+    final List<Dips.Dip> stalls;
+
     final List<Dips.Dip> hitRateDips;
     final List<IncidentSearch.Incident> incidents;
     final RequestGroup total;
@@ -190,6 +194,9 @@ public final class LogAnalysis {
         totalSymptoms = rows.totals();
         correlation = SymptomTable.correlation(symptoms, count);
         trafficDips = Dips.inTraffic(table, timeline);
+        stalls = trafficDips.stream()
+                .filter(dip -> Dips.isStall(dip, table, timeline))
+                .toList();
         hitRateDips = Dips.inHitRate(table, timeline);
         Stream.of(RequestKind.values()).forEach(kind -> kinds.put(kind, (long) table.count(kind)));
     }

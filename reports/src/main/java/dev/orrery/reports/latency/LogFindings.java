@@ -35,6 +35,7 @@ public record LogFindings(LogAnalysis log) {
     private static final String SLOW = "slow period";
     private static final String ERRORS = "period with failures";
     private static final String SILENCE = "no traffic";
+    private static final String STALL = "stall";
 
     /** A sentence about the period between two offsets, with a word for it in a chart's legend. Without that word, it is not marked. */
     private record Finding(long affected, String text, String kind, long from, long until) {
@@ -69,7 +70,7 @@ public record LogFindings(LogAnalysis log) {
                         each.kind,
                         each.kind,
                         switch (each.kind) {
-                            case SLOW -> Hue.ORANGE;
+                            case SLOW, STALL -> Hue.ORANGE;
                             case ERRORS -> Hue.VERMILION;
                             default -> Hue.INK;
                         },
@@ -83,7 +84,10 @@ public record LogFindings(LogAnalysis log) {
     /** Returns the options that select the first period of the findings that has requests, and the options that avoid all their periods. */
     Stream<String> selection() {
         LogPeriod period = log.sources.get(0).period();
-        List<Finding> periods = ranked().stream().filter(this::hasPeriod).toList();
+        // A stall has no requests to select, and is no gap in the log that the user should skip.
+        List<Finding> periods = ranked().stream()
+                .filter(each -> hasPeriod(each) && !each.kind.equals(STALL))
+                .toList();
         if (period == null || periods.isEmpty()) {
             return Stream.empty();
         }
@@ -135,6 +139,9 @@ public record LogFindings(LogAnalysis log) {
     private Finding ofTraffic(Dips.Dip dip) {
         double usual = dip.around().count() / dip.around().per();
         long missed = Math.round(usual * dip.inside().per() - dip.inside().count());
+        if (log.stalls.contains(dip)) {
+            return of(dip, missed, "The server stalled, and kept its clients waiting", "", STALL);
+        }
         if (dip.inside().count() == 0) {
             return of(dip, missed, "No request arrived", "", SILENCE);
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.plot.TimeFrame;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.RequestReader;
@@ -154,6 +155,31 @@ final class LogPeriodsTest {
         return seconds.mapToObj(second ->
                         OffsetDateTime.parse("2026-03-04T23:55:00.001+01:00").plusSeconds(second) + ",5")
                 .collect(Collectors.joining("\n", "start,latency_ms\n", ""));
+    }
+
+    /** The silence lasts from 180 s to 240 s, and one request before it takes a minute. */
+    @ParameterizedTest
+    @CsvSource({"179, stall", "170, no traffic"})
+    void silenceIsAStallIfTheLastRequestWaitsThroughIt(int second, String kind) throws IOException {
+        assertEquals(
+                List.of(kind),
+                new LogFindings(analysis(withSlowRequest(second)))
+                        .bands().stream()
+                                .filter(band -> band.until() > 230_000_000_000L)
+                                .map(TimeFrame.Fault::name)
+                                .toList());
+    }
+
+    @Test
+    void stallIsNotSuggestedForOmission() throws IOException {
+        assertEquals(
+                List.of(),
+                new LogFindings(analysis(withSlowRequest(179))).selection().toList());
+    }
+
+    private static String withSlowRequest(int second) {
+        String row = log(IntStream.of(second)).lines().toList().get(1);
+        return LOG.replace(row, row.replace(",5", ",60000"));
     }
 
     @Test
