@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 final class StepText {
     private static final int MAX_PHRASE = 170;
     private static final int MAX_FIELDS = 8;
+    private static final int MAX_WITH_DUPLICATES = 2 * MAX_FIELDS;
     private static final int MAX_CHANGES = 8;
     private static final int MAX_EFFECTS = 6;
     private static final int NOISE = 3;
@@ -28,6 +29,9 @@ final class StepText {
 
     /** A field that contains no further fields. */
     private static final Pattern FIELD = Pattern.compile("\\w+: (\"[^\"]*\"|\\[[^{}:]*]|[^\\[{},…][^{},]*)(?=[,}])");
+
+    /** Neighbouring omissions, or a nested value that is omitted entirely. */
+    private static final Pattern OMITTED = Pattern.compile("…(, …)+|(?<=[\\[{]|, )(\\w+: )?[\\[{]…[]}]");
 
     /** The fields of a sent message, and its repeated receivers. */
     private static final String CONTENTS = " \\{.*}|( [\\w-]+),(?=\\1(,|$))";
@@ -41,8 +45,7 @@ final class StepText {
     /** Describes a step and its continuation, if possible in the given number of columns. */
     List<String> phrases(List<TraceStep> row, int width) {
         TraceStep step = row.get(0);
-        String trigger =
-                shortened(step.node() + " " + withMainFields(step.trigger())).strip();
+        String trigger = (step.node() + " " + withMainFields(step.trigger())).strip();
         List<String> details = new ArrayList<>();
         Set<String> shown = new LinkedHashSet<>();
         for (Change change : timeline.focus().changes(step)) {
@@ -96,25 +99,29 @@ final class StepText {
                 .toList();
     }
 
-    /** Reduces a message to its most informative fields, from any depth. */
+    /** Reduces a message to its most informative fields. Each stays within its brackets, which show what it belongs to. */
     private String withMainFields(String trigger) {
-        List<String> fields = FIELD.matcher(trigger)
+        List<MatchResult> fields = FIELD.matcher(trigger)
                 .results()
-                .map(MatchResult::group)
-                .distinct()
+                .sorted(Comparator.comparingInt(field -> rank(field.group())))
                 .toList();
         List<String> main = fields.stream()
-                .sorted(Comparator.comparingInt(this::rank))
+                .map(MatchResult::group)
+                .distinct()
                 .limit(MAX_FIELDS)
                 .toList();
-        if (main.size() == fields.size()) {
-            return trigger;
+        List<Integer> shown = fields.stream()
+                .filter(field -> main.contains(field.group()))
+                .limit(MAX_WITH_DUPLICATES)
+                .map(MatchResult::start)
+                .toList();
+        String text = FIELD.matcher(trigger)
+                .replaceAll(field ->
+                        shown.contains(field.start()) ? Matcher.quoteReplacement(shortened(field.group())) : "…");
+        while (OMITTED.matcher(text).find()) {
+            text = OMITTED.matcher(text).replaceAll("…");
         }
-        String text = fields.stream()
-                .filter(main::contains)
-                .map(field -> field + ", ")
-                .collect(Collectors.joining());
-        return trigger.replaceFirst("\\{.*}", Matcher.quoteReplacement("{" + text + "…}"));
+        return fields.isEmpty() ? shortened(trigger) : text;
     }
 
     /** Ranks data first. Long numbers are IDs or times in nanoseconds, which are hard to compare by eye. */
@@ -127,10 +134,20 @@ final class StepText {
 
     private static String shortened(String phrase) {
         return Stream.of(ID.matcher(phrase).replaceAll("…$1").split(" → ", 2))
-                .map(text -> text.length() <= MAX_PHRASE
-                        ? text
-                        : text.substring(0, MAX_PHRASE / 2) + "…" + text.substring(text.length() - MAX_PHRASE / 2))
+                .map(text -> text.length() <= MAX_PHRASE ? text : withoutMiddle(text))
                 .collect(Collectors.joining(" → "));
+    }
+
+    /** Omits the middle of a text, except for the brackets that match those in the rest. */
+    private static String withoutMiddle(String text) {
+        int end = text.length() - MAX_PHRASE / 2;
+        String brackets = text.substring(MAX_PHRASE / 2, end).replaceAll("[^\\[\\]{}]", "");
+        while (brackets.contains("{}") || brackets.contains("[]")) {
+            brackets = brackets.replace("{}", "").replace("[]", "");
+        }
+        return text.substring(0, MAX_PHRASE / 2)
+                + (brackets.isEmpty() ? "…" : "…" + brackets + "…")
+                + text.substring(end);
     }
 
     /** Lays out phrases beside a margin. A line ends between phrases, unless a phrase is longer than a line. */

@@ -106,6 +106,24 @@ final class TimelineTest {
                 new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
     }
 
+    @Test
+    void fieldsOfALongMessageStayWithinTheirBrackets() {
+        step(
+                "Write {a: 1, b: 2, c: 3, key: 7, id: {time: 123456789}, versions: [{dot: {n: 1}, at: 123456780, value: 7},"
+                        + " {dot: {n: 2}, at: 123456781, value: 8}]}");
+        assertEquals(
+                List.of(
+                        "n1 Write {a: 1, b: 2, c: 3, key: 7, …, versions: [{dot: {n: 1}, …, value: 7}, {dot: {n: 2}, …, value: 8}]}"),
+                new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
+    }
+
+    @Test
+    void longChangeKeepsItsBrackets() {
+        String filler = "x".repeat(150);
+        step("Done", change("log", null, "{old: [{a: " + filler + "}], none: [], new: [{b: " + filler + "}]}"));
+        assertEquals("{[{}][{}]}", lastChanges().get(0).replaceAll("[^\\[\\]{}]", ""));
+    }
+
     @ParameterizedTest
     @CsvSource({"n1, true", "n2, false"})
     void diskIsShownOnlyForANodeThatCrashes(String crashed, boolean isShown) {
