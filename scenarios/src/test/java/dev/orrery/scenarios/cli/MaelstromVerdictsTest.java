@@ -60,7 +60,7 @@ final class MaelstromVerdictsTest {
             echo                      | panic            | 1 | panic: the cause
             echo                      | extra-envelope   | 1 | the unknown field "time"
             unique-ids --node-count 3 | correct          | 0 | all unique
-            broadcast                 | correct          | 0 | the last reads contain
+            broadcast                 | correct          | 0 | found at the end
             broadcast                 | extra-field      | 1 | remove the field "message"
             broadcast                 | null-msg-id      | 1 | "msg_id" must be an integer
             broadcast                 | value            | 1 | "messages" must be a list

@@ -9,6 +9,7 @@ import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 
 /** Convergence of a replicated counter. Each change of unknown outcome may have taken effect or not. */
@@ -36,13 +37,13 @@ final class ConvergingCounter implements EventualProperty {
             List<Operation> unknown = new ArrayList<>();
             for (Interval change : changes) {
                 if (change.precedes(read)) {
-                    known += amount(change.operation());
+                    known += counter.change(change.operation());
                 } else if (change.invoked() < read.returned()) {
                     unknown.add(change.operation());
                 }
             }
-            Sums sums = Sums.of(known, unknown.stream().map(this::amount).toList());
-            if (!(read.operation().output() instanceof Number number) || !sums.contains(number)) {
+            Sums sums = Sums.of(known, unknown.stream().map(counter::change).toList());
+            if (!(count(read.operation()) instanceof Number number) || !sums.contains(number)) {
                 return finals.isSettled()
                         ? wrong(finals.kind(), read.operation(), known, unknown, sums)
                         : new Finding.Undecided(OperationText.name(read.operation()) + ", the last read, returned "
@@ -54,8 +55,7 @@ final class ConvergingCounter implements EventualProperty {
             return new Finding.Undecided(finals.areMarked() ? "no final read succeeded" : "the counter was never read");
         }
         return finals.ifEqual(
-                read -> OperationText.value(read.output()),
-                new Finding.Kept(finals.reads().size()));
+                read -> OperationText.value(count(read)), finals.reads().size());
     }
 
     private static Finding wrong(String kind, Operation read, long known, List<Operation> unknown, Sums sums) {
@@ -71,9 +71,9 @@ final class ConvergingCounter implements EventualProperty {
                 shown);
     }
 
-    private long amount(Operation change) {
-        Long after = counter.step(0L, change);
-        return after == null ? 0 : after;
+    /** Returns the result of a read. A store returns null for a counter that was never written. */
+    private static Object count(Operation read) {
+        return Objects.requireNonNullElse(read.output(), 0L);
     }
 
     @Override

@@ -13,9 +13,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
-/** Convergence of a replicated set. A removed element may be missing or present, unless the same client added it again. */
+/**
+ * Convergence of a replicated set. An element that a read returned counts as acknowledged. A removed element may be missing or present,
+ * unless the same client added it again.
+ */
 final class ConvergingSet implements EventualProperty {
     private static final int MAX_SHOWN = 5;
 
@@ -43,8 +45,12 @@ final class ConvergingSet implements EventualProperty {
                             + ", which the convergent set check does not support");
             }
         }
+        Map<Object, Interval> firstSeen = new LinkedHashMap<>();
         for (Interval read : object.answered(ConvergingSet::isRead)) {
-            List<Object> foreign = elements(read.operation()).stream()
+            Collection<Object> found = elements(read.operation());
+            found.forEach(element ->
+                    firstSeen.merge(element, read, (one, other) -> one.returned() <= other.returned() ? one : other));
+            List<Object> foreign = found.stream()
                     .filter(element -> adds.getOrDefault(element, List.of()).stream()
                             .noneMatch(add -> add.invoked() < read.returned()))
                     .toList();
@@ -52,16 +58,20 @@ final class ConvergingSet implements EventualProperty {
                 return foreign(object, read.operation(), foreign, adds);
             }
         }
-        return checkFinalReads(object, adds, removed);
+        firstSeen.keySet().removeAll(removed.keySet());
+        return checkFinalReads(object, adds, removed, firstSeen);
     }
 
     private static Finding checkFinalReads(
-            ObjectHistory object, Map<Object, List<Interval>> adds, Map<Object, List<Interval>> removed) {
+            ObjectHistory object,
+            Map<Object, List<Interval>> adds,
+            Map<Object, List<Interval>> removed,
+            Map<Object, Interval> firstSeen) {
         ObjectHistory.FinalReads finals = object.finalReads(ConvergingSet::isRead);
         Set<Object> held = new LinkedHashSet<>();
         for (Interval read : finals.reads()) {
             Collection<Object> found = elements(read.operation());
-            List<Operation> missing = new ArrayList<>();
+            Map<Object, Operation> missing = new LinkedHashMap<>();
             for (Map.Entry<Object, List<Interval>> add : adds.entrySet()) {
                 Interval acknowledged = add.getValue().stream()
                         .filter(interval -> interval.precedes(read)
@@ -70,11 +80,11 @@ final class ConvergingSet implements EventualProperty {
                                                 && removal.operation().process()
                                                         == interval.operation().process()))
                         .findFirst()
-                        .orElse(null);
-                if (acknowledged != null) {
+                        .orElse(firstSeen.get(add.getKey()));
+                if (acknowledged != null && acknowledged.precedes(read)) {
                     held.add(add.getKey());
                     if (!found.contains(add.getKey())) {
-                        missing.add(acknowledged.operation());
+                        missing.put(add.getKey(), acknowledged.operation());
                     }
                 }
             }
@@ -82,55 +92,30 @@ final class ConvergingSet implements EventualProperty {
                 return finals.isSettled()
                         ? missing(finals.kind(), read.operation(), missing)
                         : new Finding.Undecided(OperationText.name(read.operation()) + ", the last read, is missing "
-                                + OperationText.list(inputs(missing))
+                                + OperationText.list(List.copyOf(missing.keySet()))
                                 + ", but elements were still being added: add a final read");
             }
-        }
-        Finding vanished = finals.isSettled() ? vanished(finals.reads(), removed.keySet()) : null;
-        if (vanished != null) {
-            return vanished;
         }
         if (finals.reads().isEmpty() && !adds.isEmpty()) {
             return new Finding.Undecided(finals.areMarked() ? "no final read succeeded" : "the set was never read");
         }
-        return finals.ifEqual(read -> new LinkedHashSet<>(elements(read)), new Finding.Kept(held.size()));
+        return finals.ifEqual(read -> new LinkedHashSet<>(elements(read)), held.size());
     }
 
-    /** Finds an element that a final read returned and a later one did not, which also covers an add with an unknown outcome. */
-    private static @Nullable Finding vanished(List<Interval> reads, Set<Object> removed) {
-        Map<Object, Interval> firstSeen = new LinkedHashMap<>();
-        for (Interval read : reads) {
-            elements(read.operation())
-                    .forEach(element -> firstSeen.merge(
-                            element, read, (one, other) -> one.returned() <= other.returned() ? one : other));
-        }
-        firstSeen.keySet().removeAll(removed);
-        for (Interval read : reads) {
-            Collection<Object> found = elements(read.operation());
-            for (Map.Entry<Object, Interval> seen : firstSeen.entrySet()) {
-                if (seen.getValue().precedes(read) && !found.contains(seen.getKey())) {
-                    return new Finding.Broken(
-                            Anomaly.LOST_VALUE,
-                            "the final " + OperationText.nameAndClient(read.operation()) + " is missing "
-                                    + OperationText.list(List.of(seen.getKey())) + ", although the final "
-                                    + OperationText.nameAndClient(
-                                            seen.getValue().operation()) + " had returned it",
-                            List.of(read.operation(), seen.getValue().operation()));
-                }
-            }
-        }
-        return null;
-    }
-
-    private static Finding missing(String kind, Operation read, List<Operation> missing) {
+    /** Describes a read's missing elements, each with the operation that acknowledged or returned it. */
+    private static Finding missing(String kind, Operation read, Map<Object, Operation> missing) {
         List<Operation> shown = new ArrayList<>(List.of(read));
-        missing.stream().limit(MAX_SHOWN).forEach(shown::add);
-        Operation first = missing.get(0);
+        missing.values().stream().limit(MAX_SHOWN).forEach(shown::add);
+        List<Object> elements = List.copyOf(missing.keySet());
+        Operation first = shown.get(1);
         return new Finding.Broken(
                 Anomaly.LOST_VALUE,
                 "the " + kind + " " + OperationText.nameAndClient(read) + " is missing "
-                        + OperationText.list(inputs(missing)) + ", although " + OperationText.nameAndClient(first)
-                        + " had been acknowledged before it started",
+                        + OperationText.list(elements) + ", although " + OperationText.nameAndClient(first)
+                        + (isRead(first)
+                                ? " had returned " + OperationText.value(elements.get(0))
+                                : " had been acknowledged")
+                        + " before it started",
                 shown);
     }
 
@@ -144,12 +129,7 @@ final class ConvergingSet implements EventualProperty {
 
     @Override
     public String evidence(long count) {
-        return "the last reads contain " + Counted.of(count, "acknowledged element")
-                + ", and nothing that was not added";
-    }
-
-    private static List<Object> inputs(List<Operation> adds) {
-        return adds.stream().map(ConvergingSet::element).toList();
+        return Counted.of(count, "acknowledged element") + " found at the end, and nothing that was not added";
     }
 
     private static boolean isRead(Operation operation) {

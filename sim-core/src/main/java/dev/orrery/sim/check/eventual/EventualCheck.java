@@ -1,7 +1,6 @@
 package dev.orrery.sim.check.eventual;
 
 import dev.orrery.sim.check.CheckResult;
-import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.HistoryWatch;
 import dev.orrery.sim.check.certificate.Explanation;
@@ -23,8 +22,8 @@ public final class EventualCheck implements HistoryCheck {
     }
 
     /**
-     * Sets whose final reads hold every acknowledged element, and none that was not added: {@code add} or {@code broadcast} of
-     * an element, {@code read} of all.
+     * Sets whose final reads hold every element that was acknowledged or read earlier, and none that was not added: {@code add} or
+     * {@code broadcast} of an element, {@code read} of all.
      */
     public static EventualCheck ofSets() {
         return new EventualCheck(new ConvergingSet());
@@ -69,7 +68,7 @@ public final class EventualCheck implements HistoryCheck {
     @Override
     public CheckResult check(History history) {
         long count = 0;
-        long excused = 0;
+        boolean isOnlyLastRead = false;
         String undecided = "";
         for (ObjectHistory object : ObjectHistory.of(history)) {
             Finding finding = property.check(object);
@@ -77,7 +76,7 @@ public final class EventualCheck implements HistoryCheck {
                 return violation(history, object, broken);
             } else if (finding instanceof Finding.Kept kept) {
                 count += kept.count();
-                excused += kept.excused();
+                isOnlyLastRead |= kept.isOnlyLastRead();
             } else if (finding instanceof Finding.Undecided open && undecided.isEmpty()) {
                 undecided = (object.name().isEmpty() ? "" : object.name() + ": ") + open.why();
             }
@@ -85,12 +84,13 @@ public final class EventualCheck implements HistoryCheck {
         if (!undecided.isEmpty()) {
             return CheckResult.inconclusive(name(), undecided);
         }
+        String scope = isOnlyLastRead ? "; no read is marked as final, so only the last read had to be complete" : "";
         String reason = property.notExercised(count);
         return count == 0
                 ? CheckResult.inconclusive(
                         name(),
                         "no acknowledged update is followed by a read, so there is nothing to check: end the history with a successful read")
-                : CheckResult.pass(name(), property.evidence(count) + missing(excused) + withoutFinalRead(history))
+                : CheckResult.pass(name(), property.evidence(count) + scope + withoutFinalRead(history))
                         .notExercisedIf(reason != null, String.valueOf(reason));
     }
 
@@ -122,12 +122,5 @@ public final class EventualCheck implements HistoryCheck {
                 "",
                 List.of());
         return CheckResult.fail(name(), ExplanationText.text(explanation, history), explanation);
-    }
-
-    private static String missing(long excused) {
-        return excused == 0
-                ? ""
-                : "; never delivered: " + Counted.of(excused, "value")
-                        + ", which operations with an unknown outcome may have taken";
     }
 }

@@ -40,11 +40,11 @@ interface EventualProperty {
          * The property holds.
          *
          * @param count the number of facts that were checked; 0 if there was nothing to check
-         * @param excused the number of missing values that operations with an unknown outcome explain
+         * @param isOnlyLastRead whether the last read stood in for final reads, because the history marks none
          */
-        record Kept(long count, long excused) implements Finding {
+        record Kept(long count, boolean isOnlyLastRead) implements Finding {
             Kept(long count) {
-                this(count, 0);
+                this(count, false);
             }
         }
 

@@ -35,24 +35,31 @@ record ObjectHistory(
      *
      * @param areMarked whether the recording marks them as final
      * @param isSettled whether no change was acknowledged after any of them had begun
+     * @param changes the acknowledged changes
      */
-    record FinalReads(List<Interval> reads, boolean areMarked, boolean isSettled) {
+    record FinalReads(List<Interval> reads, boolean areMarked, boolean isSettled, List<Interval> changes) {
         /** The adjective for these reads in a sentence. */
         String kind() {
             return areMarked ? "final" : "last";
         }
 
-        /** Returns the finding if each read is possible. Reads that differ show no convergence, although a late change may explain them. */
-        Finding ifEqual(Function<Operation, Object> state, Finding kept) {
-            for (Interval read : reads) {
-                Operation first = reads.get(0).operation();
+        /**
+         * Returns the finding if each read is possible. Reads that differ after the last change show no convergence, although a change
+         * that took effect late may explain them.
+         */
+        Finding ifEqual(Function<Operation, Object> state, long count) {
+            List<Interval> compared = reads.stream()
+                    .filter(read -> changes.stream().noneMatch(read::precedes))
+                    .toList();
+            for (Interval read : compared) {
+                Operation first = compared.get(0).operation();
                 if (!state.apply(read.operation()).equals(state.apply(first))) {
                     return new Finding.Undecided(
                             "the final " + OperationText.name(first) + " and " + OperationText.name(read.operation())
                                     + " differ, perhaps because a change took effect late: read again after a longer pause");
                 }
             }
-            return kept;
+            return new Finding.Kept(count, !areMarked);
         }
     }
 
@@ -103,20 +110,17 @@ record ObjectHistory(
         List<Interval> marked = reads.stream()
                 .filter(read -> history.isFinal(read.operation().index()))
                 .toList();
-        if (!marked.isEmpty()) {
-            return new FinalReads(marked, true, true);
-        }
+        List<Interval> changes = answered(isRead.negate());
         if (hasMarks) {
-            // They have all failed, and no earlier read had to show every change.
-            return new FinalReads(List.of(), true, true);
+            // Even if they have all failed, no earlier read had to show every change.
+            return new FinalReads(marked, true, true, changes);
         }
         List<Interval> last = reads.stream()
                 .max(Comparator.comparingInt(Interval::invoked))
                 .map(List::of)
                 .orElse(List.of());
-        boolean isSettled = last.stream()
-                .allMatch(read -> answered(isRead.negate()).stream().allMatch(change -> change.precedes(read)));
-        return new FinalReads(last, false, isSettled);
+        boolean isSettled = last.stream().allMatch(read -> changes.stream().allMatch(change -> change.precedes(read)));
+        return new FinalReads(last, false, isSettled, changes);
     }
 
     /**

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** At-least-once delivery of a queue. A dequeue of unknown outcome may have lost the value that it took. */
+/** At-least-once delivery of a queue. If a dequeue of unknown outcome may have taken a missing value, the delivery is undecided. */
 final class QueueDelivery implements EventualProperty {
     private static final int MAX_SHOWN = 5;
 
@@ -59,22 +59,22 @@ final class QueueDelivery implements EventualProperty {
             int delivered = Math.min(certain.size(), taken.getOrDefault(enqueue.getKey(), 0));
             certain.subList(delivered, certain.size()).forEach(interval -> lost.add(interval.operation()));
         }
+        if (lost.isEmpty()) {
+            return new Finding.Kept(acknowledged);
+        }
         Interval emptied = emptied(object);
         List<Operation> unknown = object.operations().stream()
                 .filter(interval -> !interval.isAnswered() && (emptied == null || !emptied.precedes(interval)))
                 .map(Interval::operation)
                 .filter(QueueDelivery::isTake)
                 .toList();
-        if (lost.size() <= unknown.size()) {
-            return new Finding.Kept(acknowledged - lost.size(), lost.size());
-        }
-        if (unknown.stream().anyMatch(QueueDelivery::isDrain)) {
-            return new Finding.Undecided(
-                    "a drain with an unknown outcome may have taken the " + Counted.of(lost.size(), "missing value"));
-        }
         List<Object> values =
                 lost.stream().map(Operation::input).map(Object.class::cast).toList();
         String missing = OperationText.list(values) + (values.size() == 1 ? " was" : " were") + " never dequeued";
+        if (lost.size() <= unknown.size() || unknown.stream().anyMatch(QueueDelivery::isDrain)) {
+            return new Finding.Undecided(missing + " and may be lost, but the outcome of "
+                    + OperationText.nameAndClient(unknown.get(0)) + " is unknown");
+        }
         if (emptied == null) {
             return new Finding.Undecided(missing
                     + ", but the queue was not drained after the last enqueue, so it"

@@ -34,8 +34,9 @@ record CountingAnomalies(Conflict conflict) {
         long own = counter.answersCountBefore() ? 0 : counter.change(operation);
         min += own;
         max += own;
-        boolean isPossible =
-                operation.output() instanceof Number count && count.longValue() >= min && count.longValue() <= max;
+        boolean isPossible = Objects.requireNonNullElse(operation.output(), 0L) instanceof Number count
+                && count.longValue() >= min
+                && count.longValue() <= max;
         return isPossible
                 ? Optional.empty()
                 : diagnosis(

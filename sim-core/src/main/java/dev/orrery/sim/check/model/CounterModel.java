@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A model of a counter that starts at 0. It supports {@code add} with an integer, {@code increment}, {@code decrement} and {@code read}, as
- * well as Redis's {@code incr}, {@code decr} and {@code get}. An increment or decrement takes an optional amount, which defaults to 1.
+ * well as Redis's {@code incr}, {@code decr} and {@code get}. An increment or decrement takes an optional amount, which defaults to 1. A read
+ * may return null instead of 0, as a store does for a key that was never written.
  *
  * <p>If an increment or decrement without an argument returns a number, that number is the new count, as with {@code INCR} and
  * {@code incrementAndGet}. Alternatively, all such operations return the previous count, as with {@code getAndIncrement} (see
@@ -90,6 +91,6 @@ public final class CounterModel implements BundledModel<Long> {
     }
 
     private static boolean isNumber(@Nullable Object answer, long count) {
-        return answer instanceof Number number && number.longValue() == count;
+        return answer instanceof Number number ? number.longValue() == count : answer == null && count == 0;
     }
 }

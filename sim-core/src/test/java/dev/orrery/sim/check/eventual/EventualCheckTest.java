@@ -13,6 +13,8 @@ import dev.orrery.sim.history.file.EdnReader;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EventualCheckTest {
     private static final String ADDED = ok(0, "add", "1") + ok(0, "add", "2") + ok(0, "add", "3");
@@ -43,6 +45,68 @@ class EventualCheckTest {
     void withoutMarksOnlyTheLastReadCounts() {
         assertOutcome(Outcome.PASS, EventualCheck.ofSets(), ADDED + ok(1, "read", "[1]") + ok(2, "read", "[1 2 3]"));
         assertOutcome(Outcome.FAIL, EventualCheck.ofSets(), ADDED + ok(1, "read", "[1 2 3]") + ok(2, "read", "[1]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[1 2 3], FAIL", "[1 2 3 4], PASS"})
+    void elementThatAReadReturnedCountsAsAcknowledged(String end, Outcome expected) {
+        assertOutcome(
+                expected,
+                EventualCheck.ofSets(),
+                ADDED + unknown(2, "add", "4") + ok(1, "read", "[4]") + ok(1, "read", end));
+    }
+
+    @Test
+    void elementThatNoReadReturnedMayBeMissingIfItsOutcomeIsUnknown() {
+        assertOutcome(Outcome.PASS, EventualCheck.ofSets(), ADDED + unknown(2, "add", "4") + last(1, "[1 2 3]"));
+    }
+
+    @Test
+    void removedElementMayBeMissingAlthoughAStaleReadReturnedIt() {
+        assertOutcome(
+                Outcome.PASS,
+                EventualCheck.ofSets(),
+                ADDED + ok(1, "remove", "3") + ok(1, "read", "[3]") + last(1, "[1 2]"));
+    }
+
+    @Test
+    void finalReadsMayDifferByAnAcknowledgedChangeBetweenThem() {
+        assertOutcome(
+                Outcome.PASS,
+                EventualCheck.ofSets(),
+                ADDED + last(1, "[1 2 3]") + ok(1, "add", "4") + last(1, "[1 2 3 4]"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-5, PASS", "-4, FAIL"})
+    void counterMayReadNilOnlyInsteadOfZero(String change, Outcome expected) {
+        assertOutcome(
+                expected,
+                EventualCheck.ofCounters(),
+                ok(0, "add", "5") + ok(0, "add", change) + last(1, "nil") + last(2, "nil"));
+    }
+
+    @Test
+    void finalReadsOfNilAndZeroAgree() {
+        assertOutcome(Outcome.PASS, EventualCheck.ofCounters(), last(1, "nil") + last(2, "0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, PASS", "1, FAIL"})
+    void incrementThatReturnsTheCountIsPartOfTheSum(String end, Outcome expected) {
+        String increment = "{:process 0 :type :invoke :f :incr}{:process 0 :type :ok :f :incr :value %d}";
+
+        assertOutcome(
+                expected, EventualCheck.ofCounters(), increment.formatted(1) + increment.formatted(2) + last(1, end));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[1 2], PASS", "[2], INCONCLUSIVE", "[], FAIL"})
+    void valueThatAnUnknownDequeueMayHaveTakenIsNotDelivered(String drained, Outcome expected) {
+        assertOutcome(
+                expected,
+                EventualCheck.ofQueues(),
+                ok(0, "enqueue", "1") + ok(0, "enqueue", "2") + unknown(2, "dequeue", "nil") + ok(1, "drain", drained));
     }
 
     @Test
@@ -161,6 +225,10 @@ class EventualCheckTest {
         boolean asks = List.of("read", "dequeue", "drain", "generate").contains(f);
         return "{:process " + process + " :type :invoke :f :" + f + " :value " + (asks ? "nil" : value) + "}"
                 + "{:process " + process + " :type :ok :f :" + f + " :value " + value + "}";
+    }
+
+    private static String unknown(int process, String f, String value) {
+        return ok(process, f, value).replace(":ok", ":info");
     }
 
     private static String last(int process, String answer) {

@@ -59,6 +59,22 @@ final class CounterAnswersTest {
     }
 
     @Test
+    void counterThatWasNeverWrittenMayReadNil() {
+        history.ok(history.invoke(0, "get", null, null, 0, 0), null, 0);
+        ok("incr", null, 1L);
+
+        assertEquals(Outcome.PASS, check(new CounterModel()).outcome());
+    }
+
+    @Test
+    void nilAfterAnIncrementIsAViolation() {
+        ok("incr", null, 1L);
+        history.ok(history.invoke(0, "get", null, null, 9, 9), null, 9);
+
+        assertEquals(Outcome.FAIL, check(new CounterModel()).outcome());
+    }
+
+    @Test
     void incrementsMustFollowOneConvention() {
         ok("increment", null, 0L);
         ok("increment", null, 2L);
