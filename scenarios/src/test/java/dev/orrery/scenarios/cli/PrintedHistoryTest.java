@@ -47,6 +47,20 @@ final class PrintedHistoryTest extends ServiceRuns {
                 fault == null ? "" : "{" + fault + ": a, at: 1s, for: 3s}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"[1], 0", "[], 1"})
+    void onlyTheReadsOfVerifyAreFinal(String ofVerify, int exitCode) throws Exception {
+        Files.writeString(directory.resolve("ops.sh"), """
+                op() { for type in invoke ok; do echo "{\\"type\\": \\"$type\\", \\"f\\": \\"$1\\", \\"value\\": $2}"; done; }
+                """);
+        run(
+                exitCode,
+                "a: {command: '. ops.sh; while sleep 1; do op read []; done'}",
+                "run: '. ops.sh; op add 1; op read []', verify: '. ops.sh; op read " + ofVerify
+                        + "; sleep 2; op read [1]', history: output",
+                "");
+    }
+
     @Test
     void eventAtTheMomentOfAKillBelongsToTheNextBoot() throws Exception {
         String event = "echo ''{\"type\": \"%s\", \"f\": \"write\", \"value\": 1}''; ";

@@ -93,6 +93,34 @@ final class ServiceHistoryTest extends ServiceRuns {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '#', textBlock = """
+            1 # op add 1; op add 2                # op read [2]; op read [1,2]
+            0 # op add 1; op add 2; op read [2]   # op read [1,2]; op read [1,2]
+            0 # op add 1                          # op read [1]; op add 2; op read [1,2]
+            """)
+    void everyReadOfVerifyIsFinal(int exitCode, String run, String verify) throws Exception {
+        record(exitCode, run, verify, "");
+        orrery(exitCode, "check", file("out/own/0x1/history.edn"));
+    }
+
+    @Test
+    void readOfVerifyDoesNotWeakenTheLevelOfACounter() throws Exception {
+        record(1, "op add 1; op add 2; op read 1", "op read 3", "");
+        orrery(1, "check", file("out/own/0x1/history.edn"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'[]', '[1]', 0", "'[1]', '[]', 1"})
+    void readsOfVerifyAreFinalWithoutTimestamps(String inRun, String inVerify, int exitCode) throws Exception {
+        String untimed = "sed -i \"s/,.time.:[0-9]*//\" /data/ops.jsonl";
+        record(
+                exitCode,
+                "op add 1; op read " + inRun + "; " + untimed,
+                "op read " + inVerify + "; op read [1]; " + untimed,
+                "");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"checks: [linearizable]", "expect: linearizable", "thresholds: {answered: '> 1%'}"})
     void keysThatNeedAHistoryAreRejectedWithoutOne(String key) throws Exception {
         run(2, "{name: own, services: {idle: {command: sleep 999}}, test: 'true', " + key + "}");

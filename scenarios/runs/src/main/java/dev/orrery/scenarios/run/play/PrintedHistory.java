@@ -97,6 +97,11 @@ final class PrintedHistory {
         return source.source() + " printed " + source.text();
     }
 
+    /** Returns whether a client of the history belongs to the test, rather than to a service. */
+    static boolean isOfTest(String client) {
+        return (client + "/").startsWith(ServiceSystem.TEST + "/");
+    }
+
     private void read(Entry line) {
         Map<Object, Object> event = parse(line.text());
         if (event.isEmpty()) {

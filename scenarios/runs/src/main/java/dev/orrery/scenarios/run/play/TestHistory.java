@@ -2,6 +2,7 @@ package dev.orrery.scenarios.run.play;
 
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.history.CheckRequest;
+import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.UsageException;
@@ -47,6 +48,9 @@ public final class TestHistory {
     private @Nullable String problem = "the test did not finish";
     private boolean isPlaced;
 
+    /** The time at which the verification started. */
+    private long verifyAt = Long.MAX_VALUE;
+
     /** The file's content before the verification. */
     private byte @Nullable [] beforeVerify;
 
@@ -69,7 +73,8 @@ public final class TestHistory {
     }
 
     void verificationStarts(NodeId test) {
-        beforeVerify = simulation.file(test, path);
+        verifyAt = simulation.now();
+        beforeVerify = Objects.requireNonNullElse(simulation.file(test, path), new byte[0]);
     }
 
     /**
@@ -127,12 +132,30 @@ public final class TestHistory {
             if (checks.isEmpty()) {
                 checks.add(request(null).forRun(named));
             }
+            // Only this level needs the marks. With any other, they would weaken the default level of the saved
+            // history.
+            if (checks.stream().anyMatch(check -> check.name().equals(HistoryChecker.EVENTUAL))) {
+                markFinalReads(simulation.history());
+            }
             problem = null;
         } catch (UnreadableHistoryException malformed) {
             problem = location.apply(malformed) + ": " + malformed.what();
         } catch (UsageException unfit) {
             problem = path + ": " + unfit.getMessage() + "\nin a scenario, 'test.model' sets the model";
         }
+    }
+
+    /** Marks the reads that the verification made. Services may print their own reads at the same time. */
+    private void markFinalReads(History history) {
+        boolean isPrinted = path.equals(ServiceSystem.TestSpec.OUTPUT);
+        int earlier = isPlaced ? 0 : operationsIn(beforeVerify);
+        history.operations().stream()
+                .skip(earlier)
+                .filter(operation -> !isPlaced || operation.invokedAt() > verifyAt - ROUNDING)
+                .filter(operation -> !isPrinted || PrintedHistory.isOfTest(operation.client()))
+                .filter(operation ->
+                        operation.f().equals("read") || operation.f().equals("get"))
+                .forEach(read -> history.markFinal(read.index()));
     }
 
     private CheckRequest request(@Nullable String level) {
@@ -187,10 +210,14 @@ public final class TestHistory {
 
     /** Counts the operations in the lines that were complete at the first fault. If that is impossible, all may be that old. */
     public int operationsAtFirstFault() {
-        if (beforeFirstFault == null) {
+        return operationsIn(beforeFirstFault);
+    }
+
+    private static int operationsIn(byte @Nullable [] content) {
+        if (content == null) {
             return Integer.MAX_VALUE;
         }
-        String text = TextDecoder.decodeLeniently(beforeFirstFault);
+        String text = TextDecoder.decodeLeniently(content);
         try {
             return HistoryFile.read(new HistoryText(text.substring(0, text.lastIndexOf('\n') + 1)), Optional.empty())
                     .map(file -> file.history().size())
