@@ -186,11 +186,11 @@ final class FollowedAdviceTest {
                         "workload.rate=null & workload.think=1ms",
                         "workload.rate=200/s"),
                 advice(
-                        "raise 'duration', so that",
+                        "set 'duration' above",
                         LOCK.replace("ttl: 2s", "ttl: 30s") + "faults: [{kill: holder, when: {event: lock-acquired}}]",
                         "duration=70s"),
                 advice(
-                        "add a 'heal' or raise",
+                        "add a 'heal' at least",
                         "system: {name: lamport-lock, servers: 3}\nduration: 60s\nworkload: {name: critical-section, clients: 2, think: 100ms}\n"
                                 + "faults: [{kill: n3, at: 2s}, {delay: 1ms, every: 5s, for: 1s}]",
                         "heal={at: 20s, core: [n1, n2], converge-within: 30s}"),

@@ -92,15 +92,15 @@ final class DecidingDefaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"15s, 60s, PASS", "25s, 60s, PASS", "15s, 28s, INCONCLUSIVE"})
-    void patienceStartsAfterTheLastPartition(String length, String duration, Verdict expected) {
+    @CsvSource({"15s, 60s, true", "25s, 60s, true", "15s, 28s, false"})
+    void patienceStartsAfterTheLastPartition(String length, String duration, boolean isExercised) {
         String partition = "{partition: {between: [c1, servers]}, for: " + length;
         String text =
                 "system: redlock\nworkload: {name: critical-section, clients: 1, think: 1s}\nchecks: [deadlock-free]\n"
                         + "faults: [" + partition
                         + ", at: 1500ms}, {partition: {between: [c1, servers]}, for: 15s, at: " + length + "}]";
         CheckVerdict check = run(text, "duration=" + duration).result().checks().get(0);
-        assertEquals(List.of(expected, true), List.of(check.verdict(), check.notExercised() == null));
+        assertEquals(List.of(Verdict.PASS, isExercised), List.of(check.verdict(), check.notExercised() == null));
     }
 
     @Test

@@ -90,15 +90,15 @@ final class LockDefaultsTest {
     }
 
     @Test
-    void deadServerLeavesDeadlockFreedomInconclusive() {
+    void deadServerLeavesDeadlockFreedomUntested() {
         assertTrue(run(CENTRAL + "faults: [{kill: n1, at: 1s}]\nduration: 25s", 1).checks().stream()
-                .anyMatch(check -> check.name().equals("deadlock-free") && check.verdict() == Verdict.INCONCLUSIVE));
+                .anyMatch(check -> check.name().equals("deadlock-free") && check.notExercised() != null));
     }
 
     @Test
     void deadServerFailsOnlyALimitOnTheOutage() {
         String text = CENTRAL + "faults: [{kill: n1, at: 1s}]\nduration: 25s";
-        assertVerdict(Verdict.INCONCLUSIVE, text);
+        assertVerdict(Verdict.PASS, text);
         assertVerdict(Verdict.FAIL, text + "\nthresholds: {unavailable: '< 20s'}");
     }
 

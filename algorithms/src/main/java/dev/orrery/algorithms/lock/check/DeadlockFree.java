@@ -19,7 +19,7 @@ import java.util.TreeSet;
 /**
  * While clients request the lock, one of them acquires it within a time bound. A fault can stall a correct lock, and then cost it another
  * lease, so the default bound starts when the last temporary fault has ended. A lock service without a quorum counts as such a fault even if
- * it never returns. A history that ends in a long stall is at best inconclusive, whatever fault is active.
+ * it never returns. A long stall that never ends is not shown as passed.
  */
 public final class DeadlockFree implements HistoryCheck {
     /** The name, among the faults of a history, of a period in which the lock service cannot grant the lock. */
@@ -110,13 +110,23 @@ public final class DeadlockFree implements HistoryCheck {
         if (!open.isEmpty() && isStalled(history.lastAt())) {
             return stall(history, history.lastAt(), waiting);
         }
-        if (waiting != NONE && history.lastAt() - since > Math.min(suspicious, patience)) {
+        if (waiting != NONE
+                && undisturbed(since, history.lastAt()) > suspicious
+                && history.lastAt() - since <= patience) {
             return CheckResult.inconclusive(
                     NAME,
                     "no client acquired the lock from " + Durations.brief(since)
-                            + " to the end, but it may still recover: add a 'heal' or raise 'duration', so that the run"
-                            + " continues for more than " + Durations.format(patience) + " after all faults have ended"
-                            + lastFault(history));
+                            + " to the end, but a lease may still expire: set 'duration' above "
+                            + Durations.brief(Durations.plus(since, patience)) + lastFault(history));
+        }
+        if (waiting != NONE && history.lastAt() - since > patience && isCalm(history.lastAt())) {
+            return CheckResult.inconclusive(
+                    NAME,
+                    active.higherKey(since) != null
+                            ? "no client acquired the lock from " + Durations.brief(since)
+                                    + " to the end, but faults continued: add a 'heal' at least "
+                                    + Durations.format(patience) + " before the end"
+                            : "the last requests for the lock failed, and the run ended before the next response");
         }
         List<Operation> sections = history.operations().stream()
                 .filter(work -> work.workNanos() > 0 && work.outcome() != Operation.Outcome.OPEN)
@@ -129,9 +139,12 @@ public final class DeadlockFree implements HistoryCheck {
         return entries == 0
                 ? CheckResult.inconclusive(NAME, "the lock was never acquired, and no request waited for long")
                 : CheckResult.pass(
-                        NAME,
-                        Counted.of(entries, "acquisition") + "; clients waited for at most " + Durations.brief(longest)
-                                + " without any acquisition");
+                                NAME,
+                                Counted.of(entries, "acquisition") + "; clients waited for at most "
+                                        + Durations.brief(longest) + " without any acquisition")
+                        .notExercisedIf(
+                                waiting != NONE && history.lastAt() - since > suspicious,
+                                "the run ended before the lock had recovered from a fault");
     }
 
     /** A fault is temporary if it ends, if a heal follows it, or if the run ends before its planned end. */

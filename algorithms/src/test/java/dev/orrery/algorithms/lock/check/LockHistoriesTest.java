@@ -7,9 +7,6 @@ import dev.orrery.sim.check.CheckResult.Outcome;
 import dev.orrery.sim.history.History;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks of the workload, on handwritten histories. */
 final class LockHistoriesTest {
@@ -57,32 +54,6 @@ final class LockHistoriesTest {
         assertEquals(Outcome.PASS, new DeadlockFree(10, 10).check(history).outcome());
         history.invoke(1, "c2", "release", null, null, 20, 20);
         assertEquals(Outcome.FAIL, new DeadlockFree(10, 10).check(history).outcome());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"delay, 15", "delay, 100", "no-quorum, 15", "no-quorum, 100"})
-    void deadlockFreeIsInconclusiveIfAFaultAndAStallLastToTheEnd(String fault, long end) {
-        stallDuring(fault);
-        history.invoke(1, "c2", "release", null, null, end, end);
-        assertEquals(
-                Outcome.INCONCLUSIVE, new DeadlockFree(20, 10).check(history).outcome());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"delay", "no-quorum"})
-    void deadlockFreePassesIfTheLockRecoversFromALongFault(String fault) {
-        int waiting = stallDuring(fault);
-        history.fault("stop-" + fault, fault, 100);
-        history.ok(waiting, 1L, 105);
-        assertEquals(Outcome.PASS, new DeadlockFree(20, 10).check(history).outcome());
-    }
-
-    /** Starts a temporary fault after one acquisition, and returns a request that waits. */
-    private int stallDuring(String fault) {
-        enter(request("c2"));
-        history.fault("start-" + fault, fault, now);
-        history.markPlannedEnd();
-        return request("c1");
     }
 
     @Test
