@@ -165,17 +165,6 @@ public interface SystemHooks {
     }
 
     /**
-     * Returns the reason why a single server's slow disk has no client impact, and the options that change this. The default returns null,
-     * which means that clients are affected.
-     *
-     * @param options values for {@link SystemProvider#options}
-     * @return a clause for the scenario's author, or null
-     */
-    default @Nullable String hidesSlowDisk(Options options) {
-        return null;
-    }
-
-    /**
      * Returns the names of the {@link Cluster#services} that can fail, such as a lock service. Faults can target them by name, and a partition
      * separates them from the servers that it isolates. By default there are none.
      *

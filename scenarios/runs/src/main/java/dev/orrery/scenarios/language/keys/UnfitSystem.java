@@ -6,12 +6,9 @@ import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.fault.ConnectionReset;
-import dev.orrery.sim.fault.DiskFault;
-import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.FaultAction;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
-import dev.orrery.sim.fault.Target;
 import java.util.Collection;
 import java.util.List;
 
@@ -32,17 +29,6 @@ final class UnfitSystem {
             String reason = system.hooks().contradiction(check, system.options());
             if (reason != null) {
                 scope.problem(ProblemCode.UNFIT_CHECK, place, reason);
-                return;
-            }
-        }
-    }
-
-    /** Warns of the slow disk of a single server if the system hides it. */
-    void checkDisks(List<PlannedFault> faults, YamlNode.Sequence places) {
-        String reason = system.hooks().hidesSlowDisk(system.options());
-        for (int i = 0; reason != null && i < faults.size(); i++) {
-            if (slowsOneDisk(faults.get(i).fault())) {
-                scope.problem(ProblemCode.HIDDEN_FAULT, places.items().get(i), reason);
                 return;
             }
         }
@@ -86,11 +72,5 @@ final class UnfitSystem {
                                 + system.provider().name() + " fail, use stop or loss");
             }
         }
-    }
-
-    private static boolean slowsOneDisk(Fault fault) {
-        Target target = fault.target();
-        return (fault.action() instanceof DiskFault.Slow || fault.action() instanceof DiskFault.Stall)
-                && (target.mode() == Target.Mode.ONE || target.nodes().size() == 1);
     }
 }

@@ -37,20 +37,6 @@ final class UnfitSystemTest {
     }
 
     @Test
-    void slowDiskThatALeaderDoesNotWaitForGivesAWarning() {
-        String scenario = """
-                name: x
-                system: {name: raft-kv, options: {max-entries: 9%s}}
-                workload: {name: register}
-                faults: [{disk-slow: {target: {%s}, factor: 9}, at: 1s, for: 1s}]
-                """;
-        assertTrue(problem(scenario.formatted("", "role: leader")).contains("async-storage: false"));
-        assertEquals(List.of(), problems(scenario.formatted("", "mode: all")));
-        assertEquals(List.of(), problems(scenario.formatted(", async-storage: true", "role: leader")));
-        assertEquals(List.of(), problems(scenario.formatted(", async-storage: false", "role: leader")));
-    }
-
-    @Test
     void oneElectionTimeoutForAllServersGivesAWarning() {
         String scenario = "name: x\nsystem: {name: %s, options: {election-timeout: %s}}\nworkload: {name: register}";
         for (String system : List.of("raft-kv", "multi-paxos-kv")) {
