@@ -38,7 +38,7 @@ record Aim(FaultContext context, List<String> targets, long episode) {
     }
 
     private List<NodeId> select(List<String> names, Target.Mode mode, long key) {
-        TargetChoice choice = new TargetChoice(context.simulation, context.roster);
+        TargetChoice choice = new TargetChoice(context);
         return names.stream()
                 .flatMap(name -> Stream.of(Target.nodes(name), new Target(List.of(), null, name, false, mode, 0)))
                 .flatMap(target -> choice.choose(target, node -> !context.roster.hasFinished(node), null, key).stream())

@@ -95,7 +95,7 @@ final class Resolution {
 
     /** Draws the nodes that a target selects, of those that are suitable. */
     List<NodeId> choose(Target target, Predicate<NodeId> suitable) {
-        TargetChoice choice = new TargetChoice(context.simulation, context.roster);
+        TargetChoice choice = new TargetChoice(context);
         List<NodeId> chosen = choice.choose(target, suitable, reporter, Choice.TARGET.of(key));
         if (chosen.isEmpty()) {
             List<NodeId> unsuitable = choice.choose(target, node -> true, reporter, Choice.TARGET.of(key));

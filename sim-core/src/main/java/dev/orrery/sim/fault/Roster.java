@@ -37,6 +37,9 @@ final class Roster {
     /** By replica, the name of its service, which selects it whatever role it reports. */
     final Map<NodeId, String> replicas = new TreeMap<>();
 
+    /** By node, the virtual time in nanoseconds at which it took its current role. */
+    final Map<NodeId, Long> roleTimes = new TreeMap<>();
+
     /** The clients and the services. */
     private final BitSet notServers = new BitSet();
 
@@ -131,6 +134,10 @@ final class Roster {
     /** Returns whether a node is a service whose program has ended permanently, such as a migration. */
     boolean hasFinished(NodeId node) {
         return replicas.containsKey(node) && simulation.hasFinished(node);
+    }
+
+    long roleSince(NodeId node) {
+        return roleTimes.getOrDefault(node, 0L);
     }
 
     boolean isUp(NodeId node) {

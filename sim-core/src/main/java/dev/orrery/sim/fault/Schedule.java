@@ -159,6 +159,7 @@ final class Schedule {
     private final class EventTrigger implements Observer {
         @Override
         public void role(NodeId node, String role, long at) {
+            context.roster.roleTimes.put(node, at);
             reported(Trigger.Source.ROLE, node, role, "", 0);
         }
 

@@ -16,12 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class TargetChoice {
 
+    private final FaultContext context;
     private final Simulation simulation;
     private final Roster roster;
 
-    TargetChoice(Simulation simulation, Roster roster) {
-        this.simulation = simulation;
-        this.roster = roster;
+    TargetChoice(FaultContext context) {
+        this.context = context;
+        simulation = context.simulation;
+        roster = context.roster;
     }
 
     /**
@@ -36,21 +38,25 @@ final class TargetChoice {
         List<NodeId> able = selected.stream().filter(suitable).toList();
         boolean meansTheLeader =
                 target.mode() == Target.Mode.ONE && Roles.LEADERS.contains(String.valueOf(target.role()));
-        List<NodeId> acting =
-                meansTheLeader ? able.stream().filter(this::reachesMajority).toList() : able;
-        return lowest(acting.isEmpty() ? able : acting, count(target, selected.size()), key);
+        return lowest(meansTheLeader ? latest(able) : able, count(target, selected.size()), key);
     }
 
-    /** A paused or isolated leader keeps reporting its role after it was deposed. */
-    private boolean reachesMajority(NodeId node) {
-        List<NodeId> members = roster.members();
-        return !simulation.isPaused(node)
-                && 2
-                                * members.stream()
-                                        .filter(other ->
-                                                simulation.canReach(node, other) && simulation.canReach(other, node))
-                                        .count()
-                        > members.size();
+    /**
+     * Returns the leaders that took their role last, because a paused or isolated leader keeps reporting its role after it was deposed.
+     * If the system has several groups of replicas, a leader is only compared with the leaders that belong to all of its groups.
+     */
+    private List<NodeId> latest(List<NodeId> leaders) {
+        List<NodeId> latest = new ArrayList<>();
+        for (NodeId leader : leaders) {
+            List<NodeId> rivals = new ArrayList<>(leaders);
+            context.electorates().stream()
+                    .filter(group -> group.size() > 1 && group.contains(leader))
+                    .forEach(rivals::retainAll);
+            if (rivals.stream().allMatch(rival -> roster.roleSince(rival) <= roster.roleSince(leader))) {
+                latest.add(leader);
+            }
+        }
+        return latest;
     }
 
     /** Returns the given number of nodes with the lowest draws, in their original order; all if there are fewer. */
