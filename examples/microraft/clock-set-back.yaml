@@ -12,5 +12,5 @@ faults:
     at: 10s
   - kill: {target: {role: leader}}
     at: 12s
-heal: {at: 13s, converge-within: 20s}
+heal: {at: 13s, core: random-quorum, converge-within: 20s}
 expect: availability

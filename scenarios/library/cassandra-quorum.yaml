@@ -13,4 +13,4 @@ faults:
     for: 1s..4s
   - kill: {target: {mode: one}, restart-after: 1s..3s, disk: keep}
     every: 5s..9s
-heal: {at: 32s, core: all, converge-within: 6s}
+heal: {at: 32s, converge-within: 6s}

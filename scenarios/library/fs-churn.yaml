@@ -18,4 +18,4 @@ faults:
     at: 34s
   - replace-node: {target: {nodes: [n7]}, name: n15}
     at: 42s
-heal: {at: 50s, core: all, converge-within: 5s}
+heal: {at: 50s, converge-within: 5s}

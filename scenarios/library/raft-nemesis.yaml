@@ -10,5 +10,5 @@ network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}, loss: 0.1%}
 clock: {skew: 50ms, drift: 200ppm}
 workload: {name: register, rate: 100/s, keys: {count: 16, distribution: zipfian}}
 nemesis: {profile: all, swarm: true, intensity: 40%}
-heal: {at: 45s, converge-within: 10s}
+heal: {at: 45s, core: random-quorum, converge-within: 10s}
 goals: [leader-changed, entry-overwritten]

@@ -19,5 +19,5 @@ faults:
     at: 32s
   - kill: {target: {nodes: [n5]}, restart-after: 2s, disk: wipe}
     at: 40s
-heal: {at: 48s, core: all, converge-within: 5s}
+heal: {at: 48s, converge-within: 5s}
 goals: [disk-lost, all-keys-fetched]

@@ -11,4 +11,4 @@ faults:
   - partition: {shape: halves}
     every: 6s..8s
     for: 2s..4s
-heal: {at: 30s, core: all, converge-within: 5s}
+heal: {at: 30s, converge-within: 5s}

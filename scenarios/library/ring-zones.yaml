@@ -30,5 +30,5 @@ faults:
   - partition: {shape: zone, target: {zone: west}}
     at: 20s
     for: 4s
-heal: {at: 28s, core: all, converge-within: 5s}
+heal: {at: 28s, converge-within: 5s}
 goals: [disk-lost, all-keys-fetched]

@@ -8,4 +8,4 @@ workload: {name: list-append, clients: 4, rate: 200/s, timeout: 500ms, keys: {co
 faults:
   - kill: {target: {nodes: [c1, c2, c3], mode: one}, restart-after: 1ms..40ms}
     every: 50ms..200ms
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

@@ -8,4 +8,4 @@ workload: {name: list-append, clients: 16, rate: 600/s, timeout: 1s, keys: {coun
 faults:
   - kill: {target: {mode: one}, restart-after: 50ms}
     every: 300ms
-heal: {at: 1500ms, core: all, converge-within: 1s}
+heal: {at: 1500ms, converge-within: 1s}

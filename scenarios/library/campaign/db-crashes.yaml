@@ -7,4 +7,4 @@ network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 
 disk: {write: 50us, sync: 1ms}
 workload: {name: list-append, clients: 10, rate: 400/s, timeout: 600ms, keys: {count: 4}}
 nemesis: {profile: crashes, intensity: 50%}
-heal: {at: 2500ms, core: all, converge-within: 1200ms}
+heal: {at: 2500ms, converge-within: 1200ms}

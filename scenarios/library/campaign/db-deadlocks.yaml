@@ -9,4 +9,4 @@ faults:
   - pause: {target: {mode: one}}
     at: 100ms
     for: 50ms
-heal: {at: 200ms, core: all, converge-within: 1s}
+heal: {at: 200ms, converge-within: 1s}

@@ -15,4 +15,4 @@ faults:
   - partition: {shape: groups, groups: [[n3, n6], [n1, n2, n4, n5]]}
     at: 3s
     for: 600ms
-heal: {at: 3700ms, core: all, converge-within: 1200ms}
+heal: {at: 3700ms, converge-within: 1200ms}

@@ -6,4 +6,4 @@ duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}
 workload: {name: list-append, clients: 10, rate: 150/s, timeout: 600ms, keys: {count: 6}}
 nemesis: {profile: crashes, intensity: 50%}
-heal: {at: 2500ms, core: all, converge-within: 1200ms}
+heal: {at: 2500ms, converge-within: 1200ms}

@@ -12,4 +12,4 @@ faults:
     for: 1800ms
   - kill: {target: {mode: one}, restart-after: 1ms..20ms}
     every: 100ms..300ms
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}

@@ -6,4 +6,4 @@ duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}}
 workload: {name: list-append, clients: 12, rate: 300/s, timeout: 900ms, keys: {count: 16, distribution: zipfian}}
 nemesis: {profile: membership, intensity: 70%}
-heal: {at: 2500ms, core: all, converge-within: 1200ms}
+heal: {at: 2500ms, converge-within: 1200ms}

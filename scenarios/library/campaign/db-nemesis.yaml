@@ -9,4 +9,4 @@ faults:
   - transfer-leadership: {}
     every: 100ms..300ms
 nemesis: {profile: all, swarm: false, intensity: 80%, budget: {damaged: 0}}
-heal: {at: 1500ms, core: all, converge-within: 1400ms}
+heal: {at: 1500ms, converge-within: 1400ms}

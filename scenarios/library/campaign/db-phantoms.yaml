@@ -11,5 +11,5 @@ faults:
   - pause: {target: {nodes: [n4, n5], mode: one}}
     every: 400ms..800ms
     for: 300ms
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}
 thresholds: {answered: {limit: "> 80%", from: 2300ms}}

@@ -14,4 +14,4 @@ faults:
     every: 200ms..500ms
   - kill: {target: {nodes: [c1, c2], mode: one}, restart-after: 1ms..40ms}
     every: 100ms..300ms
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}

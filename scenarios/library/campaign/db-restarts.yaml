@@ -9,4 +9,4 @@ workload: {name: bank, clients: 4, rate: 100/s, timeout: 500ms}
 faults:
   - kill: {target: {nodes: [n4, n5, n6], mode: one}, restart-after: 1ms}
     every: 20ms..60ms
-heal: {at: 1500ms, core: all, converge-within: 1400ms}
+heal: {at: 1500ms, converge-within: 1400ms}

@@ -10,4 +10,4 @@ faults:
   - pause: {target: {nodes: [n4]}}
     every: 700ms
     for: 500ms
-heal: {at: 2500ms, core: all, converge-within: 1200ms}
+heal: {at: 2500ms, converge-within: 1200ms}

@@ -6,4 +6,4 @@ duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 5%, duplicate: 5%}
 workload: {name: list-append, clients: 24, rate: 800/s, timeout: 900ms, keys: {count: 4}}
 nemesis: {profile: network, swarm: true, intensity: 70%}
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

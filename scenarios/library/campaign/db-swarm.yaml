@@ -7,4 +7,4 @@ network: {latency: {distribution: exponential, mean: 1ms}}
 workload: {name: list-append, clients: 5, rate: 50/s, timeout: 900ms, keys: {count: 16, distribution: zipfian}}
 # No disk is corrupted, because a corrupt last record cannot be distinguished from an unfinished write.
 nemesis: {profile: all, swarm: true, intensity: 40%, budget: {damaged: 0}}
-heal: {at: 2500ms, core: all, converge-within: 1200ms}
+heal: {at: 2500ms, converge-within: 1200ms}

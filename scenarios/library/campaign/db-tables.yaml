@@ -6,4 +6,4 @@ duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%}
 workload: {name: predicate, clients: 8, rate: 100/s, timeout: 600ms}
 nemesis: {profile: crashes, intensity: 30%}
-heal: {at: 1500ms, core: all, converge-within: 1200ms}
+heal: {at: 1500ms, converge-within: 1200ms}

@@ -28,4 +28,4 @@ faults:
     for: 20ms..150ms
   - kill: {target: {mode: one}, restart-after: 1ms..50ms}
     every: 200ms..400ms
-heal: {at: 2s, core: all, converge-within: 1200ms}
+heal: {at: 2s, converge-within: 1200ms}

@@ -24,4 +24,4 @@ faults:
   - partition: {shape: isolate, target: {role: leader}}
     every: 400ms..900ms
     for: 100ms..350ms
-heal: {at: 2s, core: all, converge-within: 1200ms}
+heal: {at: 2s, converge-within: 1200ms}

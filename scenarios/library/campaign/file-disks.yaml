@@ -25,4 +25,4 @@ faults:
   - disk-read-error: {target: {nodes: [n4, n5, n6, n7, n8], mode: one}, percent: 50%}
     every: 300ms..600ms
     for: 50ms..200ms
-heal: {at: 2s, core: all, converge-within: 1200ms}
+heal: {at: 2s, converge-within: 1200ms}

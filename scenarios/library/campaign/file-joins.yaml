@@ -26,4 +26,4 @@ faults:
   - disk-slow: {target: {mode: minority}, factor: 20}
     every: 200ms..300ms
     for: 100ms..190ms
-heal: {at: 2s, core: all, converge-within: 1200ms}
+heal: {at: 2s, converge-within: 1200ms}

@@ -34,4 +34,4 @@ faults:
     when: {event: file-closed, times: 10}
   - kill: {target: {nodes: [n4, n5, n6, n7], mode: one}, restart-after: 1ms..50ms}
     every: 100ms..300ms
-heal: {at: 1500ms, core: all, converge-within: 1s}
+heal: {at: 1500ms, converge-within: 1s}

@@ -24,4 +24,4 @@ faults:
     every: 100ms..300ms
   - add-node: {}
     every: 500ms..900ms
-heal: {at: 2s, core: all, converge-within: 1200ms}
+heal: {at: 2s, converge-within: 1200ms}

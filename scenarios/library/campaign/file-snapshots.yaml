@@ -18,5 +18,5 @@ faults:
   - disk-read-error: {target: {nodes: [n4, n5, n6, n7], mode: one}}
     every: 400ms..800ms
     for: 100ms
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}
 thresholds: {answered: {limit: "> 80%", from: 2400ms}}

@@ -26,4 +26,4 @@ faults:
     for: 20ms..150ms
   - add-node: {}
     every: 600ms..1200ms
-heal: {at: 2s, core: all, converge-within: 1200ms}
+heal: {at: 2s, converge-within: 1200ms}

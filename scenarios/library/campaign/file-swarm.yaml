@@ -10,4 +10,4 @@ network: {latency: {distribution: lognormal, median: 1ms, p99: 15ms}, loss: 1%, 
 disk: {sync: 200us..3ms}
 workload: {name: files, clients: 6, think: {distribution: exponential, mean: 5ms}, keys: {count: 2}, timeout: 400ms, options: {programs: 20}}
 nemesis: {profile: all, swarm: true, intensity: 80%, budget: {damaged: 0}}
-heal: {at: 2s, core: all, converge-within: 1900ms}
+heal: {at: 2s, converge-within: 1900ms}

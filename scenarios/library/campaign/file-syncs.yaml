@@ -11,4 +11,4 @@ faults:
     for: 300ms
   - kill: {target: {nodes: [n4]}, restart-after: 10ms}
     at: 800ms
-heal: {at: 1500ms, core: all, converge-within: 1s}
+heal: {at: 1500ms, converge-within: 1s}

@@ -6,4 +6,4 @@ duration: 6s
 network: {latency: 1ms..20ms, loss: 2%, duplicate: 2%}
 workload: {name: critical-section, clients: 5, think: 50ms, timeout: 20s, options: {patience: 10s}}
 nemesis: {profile: network, swarm: true, intensity: 40%}
-heal: {at: 3s, core: all, converge-within: 2900ms}
+heal: {at: 3s, converge-within: 2900ms}

@@ -9,4 +9,4 @@ faults:
   - disk-sync-error: {target: {mode: all}, percent: 50%}
     at: 0s
     for: 2s
-heal: {at: 2s, core: all, converge-within: 3900ms}
+heal: {at: 2s, converge-within: 3900ms}

@@ -16,4 +16,4 @@ faults:
     every: 600ms..1200ms
   - kill: {target: {nodes: [c1, c2, c3], mode: one}, restart-after: 10ms..500ms}
     every: 400ms..900ms
-heal: {at: 3s, core: all, converge-within: 1900ms}
+heal: {at: 3s, converge-within: 1900ms}

@@ -17,5 +17,5 @@ faults:
   - pause: {target: {nodes: [c3, c4], mode: one}}
     every: 900ms..2s
     for: 700ms
-heal: {at: 4s, core: all, converge-within: 1900ms}
+heal: {at: 4s, converge-within: 1900ms}
 thresholds: {lock-lost: {limit: "< 1", from: 5s}}

@@ -15,4 +15,4 @@ faults:
     for: 300ms
   - kill: {target: {nodes: [n1, n2, n3, n4], mode: one}, restart-after: 1ms..20ms}
     every: 100ms..400ms
-heal: {at: 4s, core: all, converge-within: 1900ms}
+heal: {at: 4s, converge-within: 1900ms}

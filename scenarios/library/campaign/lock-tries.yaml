@@ -14,5 +14,5 @@ faults:
   - delay: {target: {nodes: [c1, c2, c3], mode: one}, by: 50ms..200ms}
     every: 400ms..800ms
     for: 350ms
-heal: {at: 4s, core: all, converge-within: 1900ms}
+heal: {at: 4s, converge-within: 1900ms}
 thresholds: {lock-lost: {limit: "< 1", from: 4600ms}}

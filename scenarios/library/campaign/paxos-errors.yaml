@@ -21,5 +21,5 @@ faults:
     for: 20ms..150ms
   - kill: {target: {mode: one}, restart-after: 1ms..100ms}
     every: 100ms..400ms
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}
 thresholds: {answered: {limit: "> 80%", from: 2300ms}}

@@ -10,4 +10,4 @@ network: {latency: {distribution: lognormal, median: 1ms, p99: 15ms}, loss: 1%, 
 disk: {sync: 1ms..4ms}
 workload: {name: register, clients: 4, think: {distribution: exponential, mean: 15ms}, keys: {count: 2}, timeout: 300ms}
 nemesis: {profile: all, swarm: true, intensity: 60%, budget: {damaged: 0}}
-heal: {at: 2500ms, core: all, converge-within: 1400ms}
+heal: {at: 2500ms, converge-within: 1400ms}

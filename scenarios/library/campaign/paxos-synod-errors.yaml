@@ -15,4 +15,4 @@ faults:
     for: 1500ms
   - kill: {target: {mode: one}, restart-after: 1ms..5ms}
     every: 10ms..80ms
-heal: {at: 1500ms, core: all, converge-within: 1400ms}
+heal: {at: 1500ms, converge-within: 1400ms}

@@ -29,4 +29,4 @@ faults:
   - pause: {target: {role: follower}}
     every: {period: 100ms..130ms, first: 1s}
     for: 70ms..95ms
-heal: {at: 2400ms, core: all, converge-within: 550ms}
+heal: {at: 2400ms, converge-within: 550ms}

@@ -26,4 +26,4 @@ faults:
     when: {event: leader-elected, after: 50ms, times: 100}
     for: 300ms..900ms
 # Changes continue after the heal, so a minimal majority chosen at that moment would not remain a majority.
-heal: {at: 9s, core: all, converge-within: 4s}
+heal: {at: 9s, converge-within: 4s}

@@ -45,4 +45,4 @@ faults:
     when: {event: disk-failed, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: quorum-lost, times: 2}
-heal: {at: 2500ms, core: all, converge-within: 1400ms}
+heal: {at: 2500ms, converge-within: 1400ms}

@@ -26,4 +26,4 @@ faults:
   - replace-node: {target: {mode: one}}
     every: {period: 600ms..900ms, times: 2}
 nemesis: {profile: all, swarm: true, intensity: 40%, budget: {damaged: 0}}
-heal: {at: 2500ms, core: all, converge-within: 1400ms}
+heal: {at: 2500ms, converge-within: 1400ms}

@@ -19,4 +19,4 @@ faults:
     every: 100ms..500ms
   - kill: {target: {role: leader}}
     every: 400ms..1200ms
-heal: {at: 1500ms, converge-within: 900ms}
+heal: {at: 1500ms, core: random-quorum, converge-within: 900ms}

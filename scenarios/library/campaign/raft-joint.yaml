@@ -29,4 +29,4 @@ faults:
   - kill: {target: {mode: one}, restart-after: 1ms..60ms}
     every: 60ms..250ms
 # Changes continue after the heal, so a minimal majority chosen at that moment would not remain a majority.
-heal: {at: 2500ms, core: all, converge-within: 1200ms}
+heal: {at: 2500ms, converge-within: 1200ms}

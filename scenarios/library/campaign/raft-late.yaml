@@ -23,4 +23,4 @@ faults:
     every: 80ms..150ms
   - kill: {target: {nodes: [c1, c2], mode: one}, restart-after: 1ms..20ms}
     every: 100ms..300ms
-heal: {at: 1500ms, core: all, converge-within: 450ms}
+heal: {at: 1500ms, converge-within: 450ms}

@@ -31,4 +31,4 @@ faults:
   - pause: {target: {role: leader}}
     every: 200ms..700ms
     for: 20ms..150ms
-heal: {at: 2500ms, converge-within: 1200ms}
+heal: {at: 2500ms, core: random-quorum, converge-within: 1200ms}

@@ -33,4 +33,4 @@ faults:
     for: 200ms..900ms
 # All links heal. Otherwise a server that can reach only a part of the core would start elections again and again without winning,
 # and without pre-vote this could keep the others from winning for a long time.
-heal: {at: 23s, core: all, converge-within: 6s}
+heal: {at: 23s, converge-within: 6s}

@@ -21,6 +21,6 @@ workload:
     retry: {max-attempts: 4, initial-backoff: 5ms, max-backoff: 20ms, budget: 50%}
     circuit-breaker: {consecutive-failures: 2, open-for: 100ms}
 nemesis: {profile: all, swarm: true, intensity: 60%, budget: {damaged: 0}}
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}
 checks: [causal, election-safety, log-matching, leader-completeness, state-machine-safety, replica-equality, replicas-catch-up]
 thresholds: {answered: {limit: "> 80%", from: 2400ms}}

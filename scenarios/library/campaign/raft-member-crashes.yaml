@@ -40,4 +40,4 @@ faults:
     when: {event: catch-up-aborted, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: transfer-refused, times: 2}
-heal: {at: 2500ms, core: all, converge-within: 1400ms}
+heal: {at: 2500ms, converge-within: 1400ms}

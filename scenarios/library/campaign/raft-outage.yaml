@@ -27,4 +27,4 @@ faults:
   - disk-slow: {target: {mode: one}, factor: 8}
     every: 500ms..900ms
     for: 100ms..450ms
-heal: {at: 2500ms, converge-within: 1200ms}
+heal: {at: 2500ms, core: random-quorum, converge-within: 1200ms}

@@ -29,4 +29,4 @@ faults:
     every: 100ms..400ms
 # All links must heal: without pre-vote, two servers that can reach all others but not each other keep taking the
 # leadership from each other.
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

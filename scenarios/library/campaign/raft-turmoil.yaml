@@ -24,4 +24,4 @@ faults:
     every: 25ms..80ms
   - kill: {target: {mode: minority}, restart-after: 1ms..40ms}
     every: 50ms..200ms
-heal: {at: 2s, converge-within: 900ms}
+heal: {at: 2s, core: random-quorum, converge-within: 900ms}

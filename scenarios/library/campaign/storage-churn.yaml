@@ -29,4 +29,4 @@ faults:
   - partition: {shape: isolate}
     every: 210ms..450ms
     for: 20ms..150ms
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

@@ -25,4 +25,4 @@ faults:
     when: {event: disk-lost, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: disk-failed, times: 4}
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

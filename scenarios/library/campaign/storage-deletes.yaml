@@ -19,5 +19,5 @@ faults:
   - disk-sync-error: {target: {mode: one}, percent: 30%}
     every: 400ms..800ms
     for: 100ms
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}
 thresholds: {answered: {limit: "> 80%", from: 2400ms}}

@@ -29,4 +29,4 @@ faults:
   - disk-sync-error: {target: {mode: one}, percent: 30%}
     every: 200ms..400ms
     for: 20ms..150ms
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

@@ -31,4 +31,4 @@ faults:
   - partition: {shape: halves}
     every: 210ms..450ms
     for: 20ms..200ms
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

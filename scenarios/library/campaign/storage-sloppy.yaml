@@ -25,4 +25,4 @@ faults:
   - partition: {shape: halves}
     every: 310ms..500ms
     for: 50ms..300ms
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

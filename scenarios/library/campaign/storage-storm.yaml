@@ -13,4 +13,4 @@ faults:
   - kill: {target: {nodes: [n6]}, restart-after: 20ms, disk: wipe}
     at: 1s
 nemesis: {profile: all, swarm: true, intensity: 50%, budget: {damaged: 0}}
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

@@ -15,4 +15,4 @@ faults:
   - partition: {shape: isolate}
     every: 600ms..900ms
     for: 200ms..550ms
-heal: {at: 3s, core: all, converge-within: 3500ms}
+heal: {at: 3s, converge-within: 3500ms}

@@ -12,4 +12,4 @@ workload: {name: list-append, clients: 10, rate: 300/s, timeout: 900ms, keys: {c
 faults:
   - kill: {target: {role: leader}, restart-after: 20ms}
     every: 500ms
-heal: {at: 1500ms, core: all, converge-within: 1200ms}
+heal: {at: 1500ms, converge-within: 1200ms}

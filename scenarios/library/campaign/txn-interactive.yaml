@@ -17,4 +17,4 @@ faults:
   - reorder: {percent: 5%, by: 20ms..300ms, peers: all}
     every: 300ms..600ms
     for: 200ms
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}

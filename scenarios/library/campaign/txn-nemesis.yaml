@@ -6,4 +6,4 @@ duration: 4s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 1%}
 workload: {name: list-append, clients: 4, rate: 50/s, timeout: 600ms, keys: {count: 6}}
 nemesis: {profile: all, swarm: false, intensity: 90%, budget: {damaged: 0}}
-heal: {at: 2500ms, core: all, converge-within: 1400ms}
+heal: {at: 2500ms, converge-within: 1400ms}

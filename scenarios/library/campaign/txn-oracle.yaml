@@ -7,4 +7,4 @@ network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 
 clock: {skew: 2s}
 workload: {name: list-append, clients: 10, rate: 300/s, timeout: 600ms, keys: {count: 6}}
 nemesis: {profile: crashes, intensity: 50%}
-heal: {at: 2500ms, core: all, converge-within: 1200ms}
+heal: {at: 2500ms, converge-within: 1200ms}

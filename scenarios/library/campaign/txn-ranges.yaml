@@ -11,5 +11,5 @@ faults:
   - disk-sync-error: {target: {mode: one}, percent: 30%}
     every: 400ms..800ms
     for: 100ms
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}
 thresholds: {answered: {limit: "> 80%", from: 2400ms}}

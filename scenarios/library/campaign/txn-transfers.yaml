@@ -15,4 +15,4 @@ faults:
   - kill: {target: {nodes: [c1, c2], mode: one}, restart-after: 1ms..40ms}
     every: 100ms..300ms
 nemesis: {profile: all, swarm: true, intensity: 30%, budget: {damaged: 0}}
-heal: {at: 1800ms, core: all, converge-within: 1100ms}
+heal: {at: 1800ms, converge-within: 1100ms}

@@ -6,4 +6,4 @@ duration: 3s
 network: {latency: {distribution: exponential, mean: 2ms}, loss: 2%}
 workload: {name: list-append, clients: 10, rate: 300/s, timeout: 600ms, keys: {count: 6}}
 nemesis: {profile: partitions, intensity: 50%}
-heal: {at: 1500ms, core: all, converge-within: 1200ms}
+heal: {at: 1500ms, converge-within: 1200ms}

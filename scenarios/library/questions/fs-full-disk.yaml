@@ -13,5 +13,5 @@ faults:
   - disk-full: {target: {nodes: [n4, n5]}}
     at: 3s
     for: 5s
-heal: {at: 9s, core: all, converge-within: 4s}
+heal: {at: 9s, converge-within: 4s}
 thresholds: {failed: "< 1%"}

@@ -27,5 +27,5 @@ workload: {name: files, clients: 40, rate: 200/s, timeout: 2s, keys: {count: 10}
 faults:
   - kill: {target: {zone: a}, restart-after: 6s}
     at: 6s
-heal: {at: 13s, core: all, converge-within: 4s}
+heal: {at: 13s, converge-within: 4s}
 thresholds: {op-latency.max: "< 1s"}

@@ -17,5 +17,5 @@ workload:
 faults:
   - kill: {target: {role: leader}, moment: mid-broadcast, restart-after: 500ms}
     every: 1500ms
-heal: {at: 9s, core: all, converge-within: 4s}
+heal: {at: 9s, converge-within: 4s}
 thresholds: {unavailable: "< 1s"}

@@ -14,5 +14,5 @@ faults:
   - {add-node: {name: n9}, at: 2s}
   - {add-node: {name: n10}, at: 2s}
   - {remove-node: {target: {nodes: [n1, n2, n3, n4, n5]}, leave-after: 270ms}, at: 2s}
-heal: {at: 4s, core: all, converge-within: 3s}
+heal: {at: 4s, converge-within: 3s}
 expect: availability

@@ -9,5 +9,5 @@ duration: 12s
 workload: {name: bank, clients: 16, rate: 300/s, options: {accounts: 64}}
 faults:
   - {partition: {shape: halves}, every: 2s, for: 1s}
-heal: {at: 10s, core: all, converge-within: 2s}
+heal: {at: 10s, converge-within: 2s}
 expect: atomic-commitment

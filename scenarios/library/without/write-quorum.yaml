@@ -10,5 +10,5 @@ workload: {name: files, clients: 20, rate: 300/s, keys: {count: 4}}
 faults:
   - {kill: {target: {nodes: [n5, n6, n7, n8]}, restart-after: 600ms}, at: 3s}
   - {kill: {target: {nodes: [n4]}, disk: wipe, restart-after: 100ms}, at: 3500ms}
-heal: {at: 4s, core: all, converge-within: 3s}
+heal: {at: 4s, converge-within: 3s}
 expect: no-lost-file

@@ -38,7 +38,7 @@ final class Ratis2329 {
                 .workload((client, ordinal, random) -> new Invocation("echo", null, "" + ordinal), new EchoModel())
                 .rate(1)
                 .faults("[{partition: {}, every: 10s..40s, for: 10s..2m}]")
-                .set("heal", "{at: 100s, core: all, converge-within: 20s}")
+                .set("heal", "{at: 100s, converge-within: 20s}")
                 .run(Duration.ofSeconds(122));
     }
 

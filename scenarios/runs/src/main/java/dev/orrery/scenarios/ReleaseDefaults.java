@@ -17,6 +17,8 @@ public enum ReleaseDefaults {
     UNTIL_0_5("0\\.5\\.", "0.5.0"),
     /** The rules of 0.6.0. */
     UNTIL_0_6("0\\.6\\.", "0.6.0"),
+    /** The rules of 0.7.0. */
+    UNTIL_0_7("0\\.7\\.", "0.7.0"),
     /** The documented rules. */
     CURRENT("", "");
 
@@ -71,7 +73,12 @@ public enum ReleaseDefaults {
 
     /** Returns whether a nemesis generates resets and error responses, and prefers the leader of services. */
     public boolean aimsFaults() {
-        return this == CURRENT;
+        return compareTo(UNTIL_0_6) > 0;
+    }
+
+    /** Returns whether a nemesis plans a fault in each seed. Otherwise, its first quiet window may outlast the run. */
+    public boolean plansFaultInEachSeed() {
+        return compareTo(UNTIL_0_7) > 0;
     }
 
     /** Returns the comment that marks a scenario with these defaults; empty for the current defaults. */

@@ -24,7 +24,7 @@ final class PlainScenarios {
         duration: 14s
         network: {latency: 1ms..5ms}
         disk: {sync: 500us..3ms}
-        heal: {at: 6s, core: all, converge-within: 4s}
+        heal: {at: 6s, converge-within: 4s}
         """;
 
     private PlainScenarios() {}

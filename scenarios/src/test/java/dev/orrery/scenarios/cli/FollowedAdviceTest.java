@@ -75,7 +75,8 @@ final class FollowedAdviceTest {
                         "--keep-going"),
                 advice(
                         "reconnect every server, set 'heal.core: all'",
-                        RAFT + "faults: [{kill: all, at: 1s, for: 2s}]\nheal: {at: 2s, converge-within: 3s}",
+                        RAFT
+                                + "faults: [{kill: all, at: 1s, for: 2s}]\nheal: {at: 2s, core: random-quorum, converge-within: 3s}",
                         "heal.core=all"),
                 advice(
                         "to judge them, set 'heal.core: all'",

@@ -56,16 +56,6 @@ final class DecidingDefaultsTest {
         assertEquals(List.of(), warnings(run(slow, "faults.0.slow.cost=1ms")));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"kill", "pause", "partition"})
-    void healThatCancelsTheEndOfAFaultIsNamed(String kind) {
-        String text =
-                RAFT + "faults: [{" + kind + ": {target: all}, at: 1s, for: 2s}]\nheal: {at: 2s, converge-within: 3s}";
-        assertEquals(List.of("heal.core"), warnings(run(text)));
-        assertEquals(List.of(), warnings(run(text, "heal.core=all")));
-        assertEquals(List.of(), warnings(run(text, "heal.at=4s")));
-    }
-
     @Test
     void onlyEffectiveFaultsAreCounted() {
         RunResult result = run(RAFT + "faults: [{clock-jump: 1s, at: 1s}, {kill: n1, at: 2s}]")

@@ -17,6 +17,9 @@ final class ScenarioMigration {
     static YamlNode convert(Mapping stored, ReleaseDefaults defaults) {
         YamlNode scenario = changed(stored, "checks", ScenarioMigration::checks);
         scenario = changed(scenario, "expect", ScenarioMigration::checks);
+        if (defaults.compareTo(ReleaseDefaults.UNTIL_0_7) <= 0) {
+            scenario = changed(scenario, "heal", heal -> withDefault(heal, "at", "core", "random-quorum"));
+        }
         if (defaults.compareTo(ReleaseDefaults.UNTIL_0_5) <= 0) {
             scenario = changed(scenario, "test", test -> withDefault(test, "run", "reaches-all-sides", "false"));
         }

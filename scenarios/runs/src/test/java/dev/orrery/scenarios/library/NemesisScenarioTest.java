@@ -28,7 +28,7 @@ final class NemesisScenarioTest {
         duration: 6s
         workload: {name: register, clients: 2, rate: 20/s}
         faults: [{partition: {target: {role: leader}, direction: to}, at: 1s}]
-        heal: {at: 2s, converge-within: 2s}
+        heal: {at: 2s, core: random-quorum, converge-within: 2s}
         """;
 
     /** The seeds to try; with some of them, the leader is outside the core. */

@@ -75,6 +75,12 @@ final class MigrationTest {
             UNTIL_0_5 | test: ./test.sh | test.run | ./test.sh
             UNTIL_0_5 | test: {run: x, reaches-all-sides: true} | test.reaches-all-sides | true
             UNTIL_0_6 | test: ./test.sh | test.reaches-all-sides | ''
+            UNTIL_0_4 | heal: {at: 2s} | heal.core | random-quorum
+            UNTIL_0_7 | heal: 2s | heal.core | random-quorum
+            UNTIL_0_7 | heal: 2s | heal.at | 2s
+            UNTIL_0_7 | heal: {at: 2s, core: all} | heal.core | all
+            UNTIL_0_7 | duration: 2s | heal.core | ''
+            CURRENT | heal: {at: 2s} | heal.core | ''
             CURRENT | system: {name: real-etcd, options: {flags: "--cors=a,b, --debug"}} | system.options.flags | --cors=a,b --debug
             CURRENT | checks: [joint-ends, linearizable] | checks | joint-consensus-completes linearizable
             CURRENT | expect: copies-last | expect | replicas-durable

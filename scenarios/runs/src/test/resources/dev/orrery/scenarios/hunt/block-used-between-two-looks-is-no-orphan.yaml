@@ -25,4 +25,4 @@ faults:
   - duplicate: {percent: 5%}
     at: 0s
     for: 2s
-heal: {at: 2s, core: all, converge-within: 1.2s}
+heal: {at: 2s, converge-within: 1.2s}

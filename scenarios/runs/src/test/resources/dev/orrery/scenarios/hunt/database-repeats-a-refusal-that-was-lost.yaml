@@ -5,4 +5,4 @@ duration: 2s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 5%}
 workload: {name: list-append, clients: 8, rate: 200/s, timeout: 20s, keys: {count: 2}}
 faults: [{pause: {}, at: 100ms, for: 50ms}]
-heal: {at: 200ms, core: all, converge-within: 1s}
+heal: {at: 200ms, converge-within: 1s}

@@ -29,4 +29,4 @@ faults:
   - loss: {percent: 5%}
     at: 0s
     for: 2.4s
-heal: {at: 2.4s, core: all, converge-within: 550ms}
+heal: {at: 2.4s, converge-within: 550ms}

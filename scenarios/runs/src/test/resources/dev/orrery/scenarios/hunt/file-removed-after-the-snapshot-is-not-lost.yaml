@@ -23,4 +23,4 @@ faults:
     for: 88.595365ms
   - kill: {restart-after: 666.666665ms}
     every: {period: 666.666666ms..1.333333332s, first: 1.316888987s, times: 48}
-heal: {at: 2s, core: all, converge-within: 1.2s}
+heal: {at: 2s, converge-within: 1.2s}

@@ -17,4 +17,4 @@ faults:
     at: 0s
     for: 2.5s
 nemesis: {profile: membership, intensity: 70%}
-heal: {at: 2.5s, core: all, converge-within: 1.2s}
+heal: {at: 2.5s, converge-within: 1.2s}

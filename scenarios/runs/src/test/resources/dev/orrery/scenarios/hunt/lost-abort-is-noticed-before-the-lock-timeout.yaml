@@ -5,4 +5,4 @@ duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%}
 workload: {name: predicate, clients: 10, rate: 600/s, timeout: 600ms}
 faults: [{duplicate: {percent: 1%}, at: 0s, for: 1.5s}]
-heal: {at: 1.5s, core: all, converge-within: 1.2s}
+heal: {at: 1.5s, converge-within: 1.2s}

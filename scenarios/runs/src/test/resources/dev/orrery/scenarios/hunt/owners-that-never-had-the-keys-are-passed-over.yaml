@@ -19,4 +19,4 @@ faults:
   - partition: {target: {mode: majority}}
     when: {event: all-keys-fetched, after: 0s..505.548486ms, times: 73}
     for: 197.980207ms
-heal: {at: 2s, core: all, converge-within: 900ms}
+heal: {at: 2s, converge-within: 900ms}

@@ -16,4 +16,4 @@ faults:
   - transfer-leadership: {}
     every: {period: 76.757704ms..153.515408ms, first: 100.930421ms, times: 1}
 nemesis: {budget: {damaged: 0}}
-heal: {at: 1.8s, core: all, converge-within: 1.1s}
+heal: {at: 1.8s, converge-within: 1.1s}

@@ -19,4 +19,4 @@ faults:
   - duplicate: {percent: 5%}
     at: 0s
     for: 1.8s
-heal: {at: 1.8s, core: all, converge-within: 1.1s}
+heal: {at: 1.8s, converge-within: 1.1s}

@@ -8,4 +8,4 @@ network:
     - {from: c1, to: n1, kind: AcquireLock, number: 1, after: 1ms, again: 100ms}
     - {from: n1, to: c1, kind: LockGranted, number: 2, lost: true}
 workload: {name: critical-section, clients: 1, think: 200ms, timeout: 20s, options: {length: 10ms}}
-heal: {at: 500ms, core: all, converge-within: 1s}
+heal: {at: 500ms, converge-within: 1s}

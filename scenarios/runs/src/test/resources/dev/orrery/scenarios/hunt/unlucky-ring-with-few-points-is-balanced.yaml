@@ -8,4 +8,4 @@ workload: {name: files, clients: 6, think: {distribution: exponential, mean: 5ms
 faults:
   - kill: {restart-after: 1ms..50ms}
     every: 200ms..400ms
-heal: {at: 2s, core: all, converge-within: 1.2s}
+heal: {at: 2s, converge-within: 1.2s}

@@ -7,4 +7,4 @@ network: {latency: {p50: 1ms, p99: 20ms}, duplicate: 2%}
 workload: {name: mv-register, rate: 50/s, keys: 5}
 faults: [{add-node: {}, at: 2s}]
 nemesis: {profile: network, intensity: 70%}
-heal: {at: 5s, core: all}
+heal: {at: 5s}

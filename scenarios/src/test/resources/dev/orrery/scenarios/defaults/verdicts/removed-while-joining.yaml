@@ -62,4 +62,4 @@ faults:
     for: 272.727272ms
   - kill: {target: {role: leader}, restart-after: 78.175273ms}
     at: 5.556776748s
-heal: {at: 6s, core: all, converge-within: 4s}
+heal: {at: 6s, converge-within: 4s}

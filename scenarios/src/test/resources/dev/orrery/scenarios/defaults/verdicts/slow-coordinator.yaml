@@ -21,4 +21,4 @@ faults:
   - duplicate: {percent: 1%, peers: all}
     at: 0s
     for: 1.5s
-heal: {at: 1.5s, core: all, converge-within: 2s}
+heal: {at: 1.5s, converge-within: 2s}

@@ -16,7 +16,7 @@ import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Optional;
 
-/** Keys of the end of the faults: {@code heal: {at: 50s, core: random-quorum, converge-within: 5s}}. */
+/** Keys of the end of the faults: {@code heal: {at: 50s, converge-within: 5s}}. */
 final class HealKeys {
     /** The default time to converge within, in nanoseconds. */
     static final long CONVERGE_NANOS = 5_000_000_000L;
@@ -45,7 +45,8 @@ final class HealKeys {
                             core -> core.isEmpty() || core.equals(Heal.ALL) ? WORDED_CORE : NAMED_CORE),
                     Heal::core,
                     "The servers to heal. Faults outside the core last until the end of the run.")
-            .defaultValue("random-quorum")
+            .defaultValue("all")
+            .alwaysWritten()
             .examples("[n1, n2]", "[n2, n3]")
             .exampleSiblings("at: 1500ms");
 
@@ -62,7 +63,7 @@ final class HealKeys {
     /** The form of {@code heal}. */
     static final Shape<Heal> SHAPE = Shape.<Heal>of(
                     "heal",
-                    "The end of the faults. A core of servers is healed and must make progress. Safety is checked"
+                    "The end of the faults, after which the system must make progress. Safety is checked"
                             + " throughout the run, and availability is checked after the heal.",
                     "faults: [{partition: {shape: isolate, target: {nodes: [n1]}}, at: 500ms}]\nheal: {…}")
             .key(AT)

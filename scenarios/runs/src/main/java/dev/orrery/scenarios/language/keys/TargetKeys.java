@@ -54,7 +54,7 @@ final class TargetKeys {
                     Target::role,
                     "Selects the servers that have this role when the fault starts. If no server has it, selects the"
                             + " clients that do, such as a lock holder. If a fault affects one leader or primary, it"
- + " affects the server that took that role last.")
+                            + " affects the server that took that role last.")
             .defaultDescription("any role")
             .examples("leader", "follower");
 

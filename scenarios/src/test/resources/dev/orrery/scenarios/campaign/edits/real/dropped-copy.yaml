@@ -5,5 +5,5 @@ workload: {name: mv-register, rate: 50/s, keys: 1000}
 faults:
   - {partition: {target: n2}, at: 2s, for: 6s}
   - {add-node: {}, at: 6s}
-heal: {at: 10s, core: all}
+heal: {at: 10s}
 seed: 1

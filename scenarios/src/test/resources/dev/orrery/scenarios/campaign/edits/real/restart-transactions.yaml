@@ -24,4 +24,4 @@ faults:
   - duplicate: {percent: 5%, peers: all}
     at: 0s
     for: 1.5s
-heal: {at: 1.5s, core: all, converge-within: 4s}
+heal: {at: 1.5s, converge-within: 4s}

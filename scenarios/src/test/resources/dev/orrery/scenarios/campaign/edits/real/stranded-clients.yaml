@@ -7,5 +7,5 @@ faults:
   - {replace-node: {target: n2}, at: 5s}
   - {replace-node: {target: n3}, at: 8s}
   - {stop: {target: [c1,c2], restart-after: 1s}, at: 12s}
-heal: {at: 15s, core: all}
+heal: {at: 15s}
 seed: 1
