@@ -25,6 +25,9 @@ final class Execution {
     private final List<String> missed = new ArrayList<>();
     private final List<String> heldBack = new ArrayList<>();
 
+    /** The virtual time at which the first random fault began or is due to begin, in nanoseconds. */
+    long firstRandomAt = Long.MAX_VALUE;
+
     Execution(FaultContext context) {
         this.context = context;
     }
@@ -62,6 +65,7 @@ final class Execution {
             for (PlannedFault part : composite.parts(resolved.nodes(), now, length, key)) {
                 Timing.At at = (Timing.At) part.timing();
                 context.agenda.begin(at.time(), () -> begin(part, null, budget, key, outcome));
+                firstRandomAt = outcome == null ? Math.min(firstRandomAt, at.time()) : firstRandomAt;
             }
             return;
         }
@@ -80,6 +84,7 @@ final class Execution {
                     : occurrence.fault.aimedAt(planned.fault().target());
         } else {
             random.add(occurrence);
+            firstRandomAt = Math.min(firstRandomAt, now);
         }
     }
 

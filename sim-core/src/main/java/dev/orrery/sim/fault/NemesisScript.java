@@ -111,12 +111,16 @@ final class NemesisScript {
      */
     record Episode(List<PlannedFault> faults, long begin, long end) {}
 
-    /** Returns the next episode, whose quiet window begins now. */
-    Episode next(long now) {
+    /**
+     * Returns the next episode, whose quiet window begins now.
+     *
+     * @param quietLimit the quiet window is shorter than this many nanoseconds. A longer window wraps around, and others do not change
+     */
+    Episode next(long now, long quietLimit) {
         origin = episodes == 0 ? now : origin;
         RandomStream random = new RandomStream(Mix.combine(key, episodes++));
         long meanLength = lengths == null ? MEAN_LENGTH : (lengths.min() + lengths.max()) / 2;
-        long begin = now + owedQuiet + random.between(0, 2 * quietFor(meanLength));
+        long begin = now + (owedQuiet + random.between(0, 2 * quietFor(meanLength))) % quietLimit;
         long length = lengths == null ? scaledLength(random, begin) : random.between(lengths.min(), lengths.max());
         long more = Math.max(0, random.below(4) - 1);
         List<PlannedFault> faults =

@@ -61,20 +61,25 @@ final class Schedule {
      * Schedules random faults until the heal.
      *
      * @param horizon the nanoseconds with which the lengths of the faults scale
+     * @param deadline the virtual time before which the first fault is due; not in the future if a run may have no fault
      * @param special further kinds of fault that the system supports
      */
-    void add(Nemesis nemesis, long horizon, List<RandomFault> special) {
+    void add(Nemesis nemesis, long horizon, long deadline, List<RandomFault> special) {
         nextEpisode(
                 nemesis,
                 new NemesisScript(nemesis, simulation.seed().key("nemesis"), horizon, special),
-                new BudgetCheck(nemesis.budget(), context));
+                new BudgetCheck(nemesis.budget(), context),
+                deadline);
     }
 
-    private void nextEpisode(Nemesis nemesis, NemesisScript script, BudgetCheck budget) {
+    private void nextEpisode(Nemesis nemesis, NemesisScript script, BudgetCheck budget, long deadline) {
         if (context.isHealed()) {
             return;
         }
-        NemesisScript.Episode episode = script.next(simulation.now());
+        boolean isOwed = owesFault(deadline);
+        NemesisScript.Episode episode =
+                script.next(simulation.now(), isOwed ? deadline - simulation.now() : Long.MAX_VALUE);
+        long lastStart = episode.begin();
         Aim aim = new Aim(
                 context,
                 nemesis.targets(),
@@ -83,8 +88,21 @@ final class Schedule {
             long key = draws.key(planned);
             Timing.At at = (Timing.At) planned.timing();
             context.agenda.begin(at.time(), () -> beginRandom(planned, aim, budget, key));
+            lastStart = at.time() < deadline ? Math.max(lastStart, at.time()) : lastStart;
         }
-        context.agenda.begin(episode.end(), () -> nextEpisode(nemesis, script, budget));
+        Runnable next = () -> nextEpisode(nemesis, script, budget, deadline);
+        if (isOwed && episode.end() >= deadline) {
+            // The last episode must not use up the time if its faults are impossible, such as a ring of three servers.
+            context.agenda.begin(
+                    lastStart + 1,
+                    () -> context.agenda.begin(owesFault(deadline) ? simulation.now() : episode.end(), next));
+        } else {
+            context.agenda.begin(episode.end(), next);
+        }
+    }
+
+    private boolean owesFault(long deadline) {
+        return simulation.now() < deadline && execution.firstRandomAt >= deadline;
     }
 
     private void beginRandom(PlannedFault planned, Aim aim, BudgetCheck budget, long key) {

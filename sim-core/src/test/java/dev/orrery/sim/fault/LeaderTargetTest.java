@@ -4,9 +4,9 @@ import static dev.orrery.sim.fault.TestCluster.MS;
 import static dev.orrery.sim.fault.TestCluster.SECOND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.sim.Scrutiny;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.SimulationConfig;
-import dev.orrery.sim.Scrutiny;
 import dev.orrery.sim.disk.CrashPolicy;
 import dev.orrery.sim.fault.ProcessFault.Kill;
 import dev.orrery.sim.fault.Target.Mode;
@@ -68,13 +68,15 @@ final class LeaderTargetTest {
         Set<String> hit = new TreeSet<>();
         for (long seed = 1; seed <= 40; seed++) {
             Simulation simulation = new Simulation(new Seed(seed), SimulationConfig.DEFAULT, Scrutiny.DEFAULT);
-            FaultInjector faults = new FaultInjector(new FaultPlan(List.of(kill), null, null), simulation, (name, zone) -> {
-                throw new AssertionError("no server joins");
-            });
+            FaultInjector faults =
+                    new FaultInjector(new FaultPlan(List.of(kill), null, null), simulation, (name, zone) -> {
+                        throw new AssertionError("no server joins");
+                    });
             List<NodeId> servers = new ArrayList<>();
             for (long at : millis) {
                 servers.add(simulation.add(
-                        "n" + (servers.size() + 1), host -> new Claimant(host, String.valueOf(target.role()), at * MS)));
+                        "n" + (servers.size() + 1),
+                        host -> new Claimant(host, String.valueOf(target.role()), at * MS)));
             }
             servers.forEach(faults::server);
             faults.electorates(() -> groups.stream()

@@ -50,7 +50,7 @@ class NemesisTest {
         LongSummaryStatistics active = new LongSummaryStatistics();
         long now = 0;
         for (int i = 0; i < MANY; i++) {
-            Episode episode = script.next(0);
+            Episode episode = script.next(0, Long.MAX_VALUE);
             active.accept(episode.end() - episode.begin());
             now += episode.end();
         }
@@ -61,9 +61,9 @@ class NemesisTest {
     @Test
     void scriptDependsOnTheSeed() {
         for (long seed = 0; seed < 50; seed++) {
-            Episode episode = script(true, 30, seed).next(0);
-            assertEquals(episode, script(true, 30, seed).next(0), "seed " + seed);
-            assertFalse(episode.equals(script(true, 30, seed + 1).next(0)), "seed " + seed);
+            Episode episode = script(true, 30, seed).next(0, Long.MAX_VALUE);
+            assertEquals(episode, script(true, 30, seed).next(0, Long.MAX_VALUE), "seed " + seed);
+            assertFalse(episode.equals(script(true, 30, seed + 1).next(0, Long.MAX_VALUE)), "seed " + seed);
         }
     }
 
@@ -141,7 +141,7 @@ class NemesisTest {
             long now = 0;
             long active = 0;
             for (int i = 0; i < MANY; i++) {
-                Episode episode = script.next(now);
+                Episode episode = script.next(now, Long.MAX_VALUE);
                 active += episode.end() - episode.begin();
                 now = episode.end();
             }
@@ -162,7 +162,7 @@ class NemesisTest {
             long now = 0;
             long active = 0;
             for (int i = 0; i < 50; i++) {
-                Episode episode = script.next(now);
+                Episode episode = script.next(now, Long.MAX_VALUE);
                 active += episode.end() - episode.begin();
                 now = episode.end();
             }
@@ -180,7 +180,7 @@ class NemesisTest {
         int[] doublings = new int[6];
         int[] sizes = new int[4];
         for (int i = 0; i < MANY; i++) {
-            Episode episode = script.next(0);
+            Episode episode = script.next(0, Long.MAX_VALUE);
             long tenths = (episode.end() - episode.begin()) / 100_000_000;
             doublings[63 - Long.numberOfLeadingZeros(tenths)]++;
             // A torn disk comes with its kill.
@@ -203,7 +203,7 @@ class NemesisTest {
     void faultsEndWithTheirEpisode() {
         NemesisScript script = script(true, 50, 3);
         for (int i = 0; i < 2_000; i++) {
-            Episode episode = script.next(7 * SECOND);
+            Episode episode = script.next(7 * SECOND, Long.MAX_VALUE);
             for (PlannedFault planned : episode.faults()) {
                 long at = ((Timing.At) planned.timing()).time();
                 long length = planned.length() == null ? 0 : planned.length().max();

@@ -139,6 +139,9 @@ public final class RunSetup {
         if (scenario.defaults().aimsFaults() && scenario.system().hasErrorResponses()) {
             faults.hasErrorResponses();
         }
+        if (scenario.defaults().plansFaultInEachSeed()) {
+            faults.planFaultWithin(scenario.duration());
+        }
         // A correct system would miss a check's deadline during a long fault.
         faults.start(
                 plan,
