@@ -244,7 +244,7 @@ final class ReadmeTourTest {
                         new Timing.At(2_000_000_000L),
                         DurationRange.parse("1s..4s"))),
                 new Nemesis(Profile.CRASHES, true, Nemesis.INTENSITY, Budget.MINORITY),
-                new Heal(50_000_000_000L, List.of(), 5_000_000_000L));
+                new Heal(50_000_000_000L, Heal.ALL, 5_000_000_000L));
         FaultInjector faults =
                 new FaultInjector(plan, simulation, (name, zone) -> simulation.add(name, Register::new, 0, 0, zone));
         for (String name : List.of("n1", "n2", "n3")) {

@@ -94,7 +94,8 @@ final class FollowedAdviceTest {
                         "faults.0.partition={shape: groups, groups: [[n1, n2], [n3]]}"),
                 advice(
                         "raise 'duration' or 'nemesis.intensity'",
-                        RAFT.replace("8s", "3s") + "nemesis: {profile: crashes, intensity: 5%}",
+                        RAFT.replace("8s", "3s")
+                                + "nemesis: {profile: crashes, intensity: 5%}\n# stored with the defaults of orrery 0.7.0",
                         "duration=120s",
                         "nemesis.intensity=100%"),
                 advice(
