@@ -130,6 +130,9 @@ final class RunSetup {
         if (scenario.defaults().aimsFaults() && scenario.system().hasErrorResponses()) {
             faults.hasErrorResponses();
         }
+        if (scenario.defaults().plansFaultInEachSeed()) {
+            faults.planFaultWithin(scenario.duration());
+        }
         // A correct system would miss a check's deadline during a long fault.
         faults.start(
                 plan,
