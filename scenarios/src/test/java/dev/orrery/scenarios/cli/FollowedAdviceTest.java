@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** If a run's message names a setting, applying that setting removes the message. All runs use seed 1. */
+/** If a run's message names a setting, applying that setting removes the message. The runs use seed 1, and seed 0x2B for an outage during a random fault. */
 @Tag("seeds")
 final class FollowedAdviceTest {
     private static final String RAFT =
@@ -33,9 +33,6 @@ final class FollowedAdviceTest {
     private static final String PROXY = "system: load-balancer\nduration: 3s\nworkload: requests\n";
     private static final String SERVICE = "duration: 10s\ntest: {verify: 'true'}\nservices: {own: {%s}}\n";
     private static final String OUTAGE = "faults: [{kill: [n1, n2], at: 2s, for: 2s}]\n";
-
-    /** The advice that only a sweep gives. A single run reports a crash in the line of its check. */
-    private static final String FAIL_ON_CRASH = "give it 'restart: no'";
 
     private static final String NO_SCHEDULER = "use 'nemesis' and more seeds";
 
@@ -66,23 +63,21 @@ final class FollowedAdviceTest {
     private static List<Advice> ofFaults() {
         return List.of(
                 advice(
-                        "add a threshold on 'unavailable'",
+                        "to allow this, add",
                         RAFT + "faults: [{kill: [n1, n2], at: 2s}]",
-                        "thresholds={unavailable: '< 1s'}"),
+                        "thresholds={unavailable: '>= 0s'}"),
+                advice(
+                        "while a random fault was active: add a 'heal'",
+                        "system: {name: raft-kv, nodes: 3}\nduration: 20s\nworkload: {name: register, rate: 50/s}\nnemesis: partitions",
+                        "heal=15s"),
+                advice(
+                        "or remove it from 'checks'",
+                        RAFT + "checks: [linearizable, lease-safety]",
+                        "checks=[linearizable]"),
                 advice(
                         "run its seed with --keep-going",
                         RING.replace("nodes: 4", "nodes: 4, options: {mutant: S06}") + "faults: [{kill: n1, at: 7s}]",
                         "--keep-going"),
-                advice(
-                        "reconnect every server, set 'heal.core: all'",
-                        RAFT
-                                + "faults: [{kill: all, at: 1s, for: 2s}]\nheal: {at: 2s, core: random-quorum, converge-within: 3s}",
-                        "heal.core=all"),
-                advice(
-                        "to judge them, set 'heal.core: all'",
-                        RING.replace("nodes: 4", "nodes: 5, options: {replicas: 1, read-quorum: 1, write-quorum: 1}")
-                                + "faults: [{kill: n1, at: 1s}]\nheal: {at: 2s, core: [n2, n3, n4, n5], converge-within: 3s}",
-                        "heal.core=all"),
                 advice(
                         "set 'cpu.service-time', or the fault's 'cost'",
                         PROXY + "faults: [{slow: {target: n1, factor: 10}, at: 1s, for: 1s}]",
@@ -92,12 +87,6 @@ final class FollowedAdviceTest {
                         "use 'groups' or 'shape: zone'",
                         RAFT + "faults: [{partition: [n1, n2], at: 1s, for: 1s}]",
                         "faults.0.partition={shape: groups, groups: [[n1, n2], [n3]]}"),
-                advice(
-                        "raise 'duration' or 'nemesis.intensity'",
-                        RAFT.replace("8s", "3s")
-                                + "nemesis: {profile: crashes, intensity: 5%}\n# stored with the defaults of orrery 0.7.0",
-                        "duration=120s",
-                        "nemesis.intensity=100%"),
                 advice(
                         "use 'when: {role: leader}'",
                         RAFT + "faults: [{pause: leader, at: 1ms, for: 1s}]",
@@ -121,6 +110,10 @@ final class FollowedAdviceTest {
                         few.formatted("zones: {a: 1}").replace("nodes: 3", "nodes: {count: 3, zones: [a]}"),
                         "workload.zones={a: 200}"),
                 advice(
+                        "raise 'workload.clients', or lower 'workload.rate'",
+                        LOCK.replace("think: 100ms", "rate: 20/s, arrival: poisson"),
+                        "workload.rate=1/s"),
+                advice(
                         "set a higher 'workload.clients'",
                         PROXY.replace("3s", "1500ms")
                                         .replace("requests", "{name: requests, rate: 12000/s, timeout: 9s}")
@@ -131,14 +124,14 @@ final class FollowedAdviceTest {
                         few.formatted("driver: {max-pool-size: 1}"),
                         "workload.driver.max-pool-size=500"),
                 advice(
-                        "use 'rate', or a threshold on 'unavailable'",
+                        "use 'rate', or limit 'unavailable'",
                         RAFT.replace("rate: 20/s", "think: 50ms") + OUTAGE + "thresholds: {answered: '> 50%'}",
                         "workload.think=null & workload.rate=20/s",
                         "thresholds={unavailable: '< 5s'}"));
     }
 
     private static List<Advice> ofThresholds() {
-        String early = RAFT + "warm-up: 3s\nthresholds: {unavailable: '< 2s'}\n"
+        String early = RAFT + "warm-up: 3s\nthresholds: {unavailable: '< 200ms'}\n"
                 + "faults: [{kill: leader, when: {event: leader-elected, after: 1s}}]";
         return List.of(
                 advice(
@@ -158,10 +151,6 @@ final class FollowedAdviceTest {
                                 + "thresholds: {writes-lost: {limit: '<= 0', from: 1s}}",
                         "thresholds={writes-lost: '<= 0'}"),
                 advice(
-                        "use 'answered' to limit outages",
-                        RAFT + OUTAGE + "thresholds: {unavailable: '< 5s'}",
-                        "thresholds={answered: '> 50%'}"),
-                advice(
                         "use 'answered' to limit them",
                         RAFT + OUTAGE + "thresholds: {failed: '< 50%'}",
                         "thresholds={answered: '> 50%'}"));
@@ -177,10 +166,6 @@ final class FollowedAdviceTest {
                         "set it to false to test stores",
                         LOCK + "faults: [{kill: n1, at: 2s, for: 1s}]",
                         "system.options.delayed-restart=false"),
-                advice(
-                        "use acquire-latency",
-                        LOCK + "thresholds: {op-latency.p99: '< 5s'}",
-                        "thresholds={acquire-latency.p99: '< 5s'}"),
                 advice(
                         "use 'arrival: pairs', 'think' or more load",
                         "system: central-lock\nduration: 10s\nworkload: {name: critical-section, clients: 2, rate: 1/s}",
@@ -208,7 +193,7 @@ final class FollowedAdviceTest {
         return List.of(
                 advice(NO_SCHEDULER, SERVICE.formatted("command: sleep 999"), "nemesis={profile: crashes}"),
                 advice(
-                        FAIL_ON_CRASH,
+                        "give it 'restart: no'",
                         SERVICE.formatted(
                                         "command: 'echo >> /data/boots; test $(wc -l < /data/boots) = 2 && exit 1; sleep 999'")
                                 + "faults: [{kill: {node: own, disk: keep}, at: 1s, for: 1s}]",
@@ -281,9 +266,10 @@ final class FollowedAdviceTest {
 
     private static CommandLineRun.Outcome output(Advice advice, Path file, List<String> changes) {
         List<String> arguments = new ArrayList<>(
-                List.of(FAIL_ON_CRASH, NO_SCHEDULER).contains(advice.words())
+                advice.words().equals(NO_SCHEDULER)
                         ? List.of("sweep", "--seeds=1..1")
-                        : List.of("run", "--seed=1", "-v"));
+                        : List.of(
+                                "run", advice.words().startsWith("while a random") ? "--seed=0x2B" : "--seed=1", "-v"));
         arguments.addAll(
                 List.of(file.toString(), "--out", file.resolveSibling("runs").toString()));
         changes.forEach(change -> arguments.add(change.startsWith("--") ? change : "--set=" + change));

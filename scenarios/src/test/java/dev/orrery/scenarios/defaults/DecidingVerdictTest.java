@@ -26,7 +26,7 @@ final class DecidingVerdictTest {
     @TempDir
     Path out;
 
-    private CommandLineRun orrery(String command, Path scenario, String... options) {
+    private CommandLineRun.Outcome orrery(String command, Path scenario, String... options) {
         List<String> arguments =
                 new ArrayList<>(List.of(command, scenario.toString(), "--out", out.toString(), "--json"));
         arguments.addAll(List.of(options));
@@ -37,7 +37,7 @@ final class DecidingVerdictTest {
         return INPUTS.resolve("doubtful/" + name + ".yaml");
     }
 
-    private static JsonNode json(CommandLineRun run) {
+    private static JsonNode json(CommandLineRun.Outcome run) {
         return JsonMapper.shared().readTree(run.out());
     }
 
@@ -142,7 +142,7 @@ final class DecidingVerdictTest {
     @ParameterizedTest
     @MethodSource("plainScenarios")
     void correctSystemPasses100SeedsWithoutAWarning(Path scenario) {
-        CommandLineRun sweep = orrery("sweep", scenario, "--seeds", "100");
+        CommandLineRun.Outcome sweep = orrery("sweep", scenario, "--seeds", "100");
         assertEquals(
                 List.of(scenario.endsWith("raft-loss.yaml") ? 3 : 0, scenario.endsWith("raft-clients.yaml") ? 1 : 0),
                 List.of(sweep.exitCode(), json(sweep).get("warnings").size()));

@@ -126,7 +126,6 @@ final class Execution {
             occurrence.effect.end();
             occurrence.over();
         }
-        occurrence.isProlonged = occurrence.until == Occurrence.OPEN;
     }
 
     /** Ends all faults of the core and between its nodes. Other faults stay, and no new ones begin. */

@@ -50,9 +50,6 @@ final class Occurrence {
     /** Number of nodes that it will kill at a crash point. */
     int armed;
 
-    /** Whether its planned end did not happen, because the heal had left some of its nodes out. */
-    boolean isProlonged;
-
     Occurrence(FaultContext context, int number, Resolution.Resolved resolved, long length) {
         this.context = context;
         this.simulation = context.simulation;

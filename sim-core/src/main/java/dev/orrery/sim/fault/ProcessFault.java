@@ -109,7 +109,6 @@ public sealed interface ProcessFault extends FaultAction {
         private static void restart(Occurrence fault, NodeId node) {
             if (fault.context.isHealed()) {
                 // After the heal, nodes outside the core stay down.
-                fault.isProlonged |= !fault.context.roster.isUp(node) && !fault.simulation.isRemoved(node);
                 return;
             }
             if (!fault.simulation.isRemoved(node)) {

@@ -96,7 +96,7 @@ final class SettingWarnings {
                         fault -> FaultWarning.ofSetting(
                                 "warm-up",
                                 "the " + fault.planned().fault().kind() + " at " + Durations.brief(fault.at())
-                                        + " started during the warm-up, so measurements and thresholds can miss its cost: trigger it later, or set a shorter 'warm-up'"));
+                                        + " started during the warm-up, so the measurements can miss its cost: trigger it later, or set a shorter 'warm-up'"));
     }
 
     /** Warns if a missed limit would be met without the requests that were due before the first leader served any. */

@@ -33,11 +33,10 @@ final class Omissions {
                     FaultWarning.NO_FAULT,
                     "the random faults",
                     /* fired= */ false,
-                    "none was possible in this time; "
+                    "none was possible"
                             + (nemesis.targets().isEmpty()
                                     ? ""
-                                    : "make sure that a node matches 'nemesis.targets', or ")
-                            + "raise 'duration' or 'nemesis.intensity'"));
+                                    : "; make sure that a node matches 'nemesis.targets'")));
         }
         List<Delivery> all = played.scenario().network().deliveries();
         List<Delivery> unsent = played.events().unsent();
