@@ -2,6 +2,7 @@ package dev.orrery.reports.wording;
 
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -59,6 +60,16 @@ public final class RunWording {
                         + Durations.brief(longest.length())
                         + (longest.isTotal() ? "" : " (" + longest.scope() + ")"))
                 .orElse("");
+        // The list omits a short wait for the first leader, but the metric does not.
+        for (RunResult.Threshold limit : result.thresholds()) {
+            if (!outage.isEmpty()
+                    && limit.name().equals(MetricKind.UNAVAILABLE.word())
+                    && all.stream()
+                            .allMatch(each -> each.length()
+                                    < result.details().measured(limit).nanos())) {
+                outage = ", unavailable for " + result.details().valueOf(limit);
+            }
+        }
         return outage
                 + unrecovered(result).map(words -> ", but " + words).orElse("")
                 + result.requests().backlogCaveat();

@@ -110,7 +110,9 @@ final class PassedSeeds {
                         seeds - idle.size(),
                         hasAllSeeds ? neverSeen(goals) : List.of(),
                         neverSeen(successes),
-                        warnings.omitted(runs))
+                        cutShort == seeds && !isHunt && expect.equals(RunOutcome.PASS)
+                                ? List.of("no seed ran the whole test")
+                                : warnings.omitted(runs))
                 .judge(Verdict.FAIL);
         if (judgement.verdict() != Verdict.PASS) {
             throw new AssertionError(String.join("; ", judgement.reasons())

@@ -401,7 +401,8 @@ public final class Trial {
         played.add(new Played(subject, run, null));
         RunOutcome outcome = run.result().outcome();
         try {
-            if (!outcome.expected() && !outcome.interrupted()) {
+            boolean isTolerated = subject.scenario().hunt() && run.result().hasOnlyOmissions();
+            if (!outcome.expected() && !outcome.interrupted() && !isTolerated) {
                 throw FailureText.error(run);
             }
             if (system.isGiven() && outcome.verdict() == Verdict.PASS) {

@@ -41,7 +41,7 @@ public enum StandingCheck {
             "works-at-the-end",
             "The run does not end in an outage longer than 'workload.timeout', for all requests or for some keys or clients, nor with"
                     + " several leaders after all faults have ended. Otherwise it is inconclusive, unless a threshold allows that end,"
-                    + " such as unavailable: \">= 0s\". It is reported only if it is inconclusive, and does not apply to a hunt."),
+                    + " such as unavailable: \">= 0s\". It is reported only if it is inconclusive. A hunt relies on its other seeds."),
 
     /** Runs always, and is reported only if it fails. */
     NO_EXCEPTION(

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.assess;
 
+import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
@@ -62,6 +63,16 @@ public record Assessment(
         } else if (lacksWrites()) {
             return "no run failed, but no write succeeded, so lost writes were not tested (check workload.mix)";
         }
-        return all().stream().anyMatch(Finding::isInconclusive) ? "no run failed, but some had no verdict" : "";
+        if (all().stream().anyMatch(Finding::isInconclusive)) {
+            return "no run failed, but some had no verdict";
+        }
+        List<Sample> samples =
+                all().stream().flatMap(finding -> finding.samples().stream()).toList();
+        FaultWarnings findings = new FaultWarnings();
+        samples.forEach(sample -> findings.add(sample.findings(), sample.seed()));
+        return findings.omitted(samples.size()).stream()
+                .findFirst()
+                .map(omitted -> "no run failed, but " + omitted)
+                .orElse("");
     }
 }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.assess;
 import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.result.Breach;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param lacksWrites whether the run checks for lost writes, but no write was acknowledged
  * @param failedOver whether another server became the leader
  * @param violations the checks and thresholds that failed, each with a description of the violation
+ * @param findings the warnings, and what did not take place
  */
 public record Sample(
         Seed seed,
@@ -49,7 +51,8 @@ public record Sample(
         double errors,
         boolean lacksWrites,
         boolean failedOver,
-        Map<String, String> violations) {
+        Map<String, String> violations,
+        List<FaultWarning> findings) {
 
     /** The checks that fail for any lost write, in systems that do not count them. */
     private static final List<String> DURABILITY = List.of("leader-completeness", "no-lost-writes");
@@ -92,7 +95,8 @@ public record Sample(
                 100 - value(metrics, Metric.of(MetricKind.ANSWERED)),
                 lacksWrites,
                 value(metrics, Metric.ofEvent("leader-changed")) > 0,
-                violations(result)));
+                violations(result),
+                result.findings()));
     }
 
     /** Returns the p99 in nanoseconds. */

@@ -30,6 +30,9 @@ final class NotExercisedTest {
         thresholds: {several-holders: "< 1s"}
         """;
 
+    private static final String DEFAULT_CHECKS = "--set=checks=null";
+    private static final String NO_THRESHOLDS = "--set=thresholds=null";
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -52,20 +55,27 @@ final class NotExercisedTest {
     }
 
     @Test
-    void summaryCountsOnlyExercisedChecks() throws IOException {
+    void defaultChecksMayStayUnexercised() throws IOException {
         assertShows(
-                execute("run"),
+                execute("run", "-v", DEFAULT_CHECKS, NO_THRESHOLDS),
                 0,
                 "- lease-safety not exercised",
-                "- several-holders not exercised: no client held a lock",
-                "PASSED 1 check (2 more not exercised)");
-        assertShows(execute("run", "-v"), 0, "- linearizable not exercised: no read completed");
+                "- linearizable not exercised: no read completed");
     }
 
     @Test
-    void jsonKeepsTheVerdictAndAddsTheReason() throws IOException {
+    void listedChecksAndThresholdsMustBeExercised() throws IOException {
+        assertShows(
+                execute("run"),
+                3,
+                "? linearizable not exercised: no read completed",
+                "? several-holders no client held a lock");
+    }
+
+    @Test
+    void jsonHasTheVerdictAndTheReason() throws IOException {
         JsonNode result = JsonMapper.shared().readTree(execute("run", "--json").out());
-        assertEquals("pass", result.at("/checks/1/verdict").asString());
+        assertEquals("inconclusive", result.at("/checks/1/verdict").asString());
         assertEquals("no read completed", result.at("/checks/1/notExercised").asString());
         assertFalse(result.at("/checks/0").has("notExercised"));
     }
@@ -75,7 +85,6 @@ final class NotExercisedTest {
         execute("run");
         assertContains(
                 Files.readString(folder.resolve("writes/0x1/report.html")),
-                "Passed 1 check (2 more not exercised)",
                 "no read completed",
                 "no client held a lock");
     }
@@ -85,9 +94,8 @@ final class NotExercisedTest {
         execute("run");
         assertShows(
                 orrery("check", folder.resolve("writes/0x1/history.edn").toString()),
-                0,
-                "- linearizable not exercised: no read completed",
-                "PASSED but no check was exercised");
+                3,
+                "- linearizable not exercised: no read completed");
     }
 
     @ParameterizedTest
@@ -106,7 +114,7 @@ final class NotExercisedTest {
         Path file = Files.writeString(folder.resolve("h.edn"), event.formatted("invoke") + event.formatted("ok"));
         assertShows(
                 orrery("check", file.toString(), "--model", model, "--level", "linearizable"),
-                0,
+                3,
                 "not exercised: no read completed");
     }
 
@@ -115,18 +123,20 @@ final class NotExercisedTest {
         Path xml = folder.resolve("junit.xml");
         assertShows(
                 execute("sweep", "--seeds", "2", "--junit", xml.toString()),
-                0,
+                3,
                 "- linearizable not exercised in any seed: no read completed",
-                "- several-holders not exercised in any seed: no client held a lock",
-                "PASSED 2 seeds (3 checks not exercised)");
+                "- several-holders not exercised in any seed: no client held a lock");
         assertContains(Files.readString(xml), "linearizable was not exercised in any seed: no read completed");
     }
 
     @Test
     void expectedFailureThatWasNotExercisedIsNotCalledPassed() throws IOException {
         String verdict = "FAILED lease-safety was expected to fail, but was not exercised";
-        assertShows(execute("run", "--set", "expect=lease-safety"), 1, verdict);
-        assertShows(execute("sweep", "--seeds", "2", "--set", "expect=lease-safety"), 1, verdict + " in any run");
+        assertShows(execute("run", "--set", "expect=lease-safety", DEFAULT_CHECKS, NO_THRESHOLDS), 1, verdict);
+        assertShows(
+                execute("sweep", "--seeds", "2", "--set", "expect=lease-safety", DEFAULT_CHECKS, NO_THRESHOLDS),
+                1,
+                verdict + " in any run");
     }
 
     @Test
@@ -142,7 +152,7 @@ final class NotExercisedTest {
                         "0",
                         "--set",
                         "system.options.pre-vote=false"),
-                0,
+                3,
                 "election-safety in each state by itself",
                 "- lease-safety not exercised: no single state tests it");
     }

@@ -57,7 +57,7 @@ final class RingDurabilityTest {
     void memoryOfCrashedServersIsNoEvidence() throws IOException {
         assertShows(
                 execute(false, "{kill: {target: all}, at: 3s}", "run", "-v"),
-                0,
+                3,
                 "replicas-durable not exercised: some writes were only on servers that did not restart");
     }
 
@@ -97,8 +97,7 @@ final class RingDurabilityTest {
                 "workload.rate=5/s",
                 "--set",
                 "checks=[no-resurrection, monotonic-reads]");
-        assertShows(outcome, 0, "read-your-writes");
-        assertFalse(outcome.out().contains("monotonic-reads"), outcome::toString);
+        assertShows(outcome, 3, "list read-your-writes under");
     }
 
     @Test

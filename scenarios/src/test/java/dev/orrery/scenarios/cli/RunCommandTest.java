@@ -81,7 +81,8 @@ final class RunCommandTest {
 
     @Test
     void expectedFailureIsASuccess() throws IOException {
-        String expecting = FORGETFUL + "checks: [no-page-lost]\nexpect: no-page-lost\n";
+        String expecting =
+                FORGETFUL + "checks: [no-page-lost]\nexpect: no-page-lost\nthresholds: {unavailable: '>= 0s'}\n";
         Outcome outcome = run(expecting, "--seed", "1");
         assertEquals(0, outcome.exitCode(), outcome::toString);
         assertTrue(
@@ -185,11 +186,9 @@ final class RunCommandTest {
         String waiting = NOTEBOOK + "faults:\n  - kill: {target: {nodes: [n1]}, restart-after: 50ms}\n"
                 + "    when: {event: opened, pages: \"> 1000\"}\n";
         Outcome outcome = run(waiting, "--seed", "1");
-        assertEquals(0, outcome.exitCode(), outcome::toString);
+        assertEquals(3, outcome.exitCode(), outcome::toString);
         assertTrue(
-                outcome.out()
-                        .contains(
-                                "\nWARNING  kill (faults.0) never fired: no node reported event opened, pages > 1000\nPASSED"),
+                outcome.out().contains("kill (faults.0) never fired: no node reported event opened, pages > 1000"),
                 outcome::out);
         JsonNode result = json(Files.readString(folder.resolve("runs/notebook/0x1/result.json")));
         assertEquals(1, result.get("neverFired").size());
@@ -206,7 +205,7 @@ final class RunCommandTest {
         assertTrue(
                 outcome.out()
                         .contains(
-                                "WARNING  delivery (network.deliveries.0) never fired: no message Asc 1 of c1 to n1 was sent, did you mean Ask?"),
+                                "? faults-fire  delivery (network.deliveries.0) never fired: no message Asc 1 of c1 to n1 was sent, did you mean Ask?"),
                 outcome::out);
     }
 

@@ -38,17 +38,11 @@ final class SummaryHintsTest {
                         "0s"),
                 Arguments.of(
                         "run",
-                        "not listed as an outage",
+                        "unavailable for 647ms",
                         raft + ", options: {election-timeout: 600ms}}, warm-up: %s,"
                                 + " faults: [{pause: all, at: 5s, for: 200ms}], thresholds: {unavailable: '< 5s'}",
                         "0s",
                         "3s"),
-                Arguments.of(
-                        "run",
-                        "not listed as an outage",
-                        raft + "}, warm-up: %s, thresholds: {unavailable: '< 5s'}",
-                        "0s",
-                        "1s"),
                 Arguments.of(
                         "explain",
                         "at least",

@@ -47,7 +47,7 @@ final class SummaryLinesTest {
 
     @Test
     void verboseSummaryGivesTheReasons() throws IOException {
-        List<String> lines = run(writes(), "-v");
+        List<String> lines = run(writes(), "-v", "--set=checks=null");
         assertTrue(lines.contains("- linearizable not exercised: no read completed"), lines::toString);
         assertTrue(lines.stream().anyMatch(line -> line.startsWith("- lease-safety not exercised: ")));
     }
@@ -55,7 +55,7 @@ final class SummaryLinesTest {
     @Test
     void singleUnexercisedCheckKeepsItsReason() throws IOException {
         List<String> lines = run(writes(), "--set", "checks=[election-safety, linearizable]");
-        assertTrue(lines.contains("- linearizable not exercised: no read completed"), lines::toString);
+        assertTrue(lines.contains("? linearizable not exercised: no read completed"), lines::toString);
     }
 
     @Test
@@ -94,22 +94,10 @@ final class SummaryLinesTest {
     }
 
     @Test
-    void passWarnsOnlyIfTheSystemNeverRecovers() throws IOException {
-        assertEquals(1, warnings("duration=6s", "faults=[{kill: all, at: 1s}]"));
-        assertEquals(0, warnings("duration=6s", "faults=[{kill: all, at: 1s, for: 2s}]"));
-    }
-
-    @Test
     void passWarnsOnlyIfTheQuorumsAllowStaleReads() throws IOException {
         assertEquals(
                 1, warnings("checks=null", "workload=mv-register", "system={name: dynamo-kv, options: {r: 1, w: 1}}"));
         assertEquals(0, warnings("checks=null", "workload=mv-register", "system=dynamo-kv"));
-    }
-
-    private long warnings(String... overrides) throws IOException {
-        return run(writes(), Stream.of(overrides).map(value -> "--set=" + value).toArray(String[]::new)).stream()
-                .filter(line -> line.startsWith("WARNING"))
-                .count();
     }
 
     @Test
@@ -132,5 +120,11 @@ final class SummaryLinesTest {
         assertTrue(
                 run(lock).toString().contains("(2 more not exercised)"),
                 () -> run(lock).toString());
+    }
+
+    private long warnings(String... overrides) throws IOException {
+        return run(writes(), Stream.of(overrides).map(value -> "--set=" + value).toArray(String[]::new)).stream()
+                .filter(line -> line.startsWith("WARNING"))
+                .count();
     }
 }

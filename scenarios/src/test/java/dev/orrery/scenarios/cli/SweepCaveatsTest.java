@@ -17,11 +17,7 @@ final class SweepCaveatsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {
-                "unavailable: '< 7s' | 4s | true",
-                "unavailable: '< 1s' | 4s | false",
-                "failed: '< 90%' | 4s | true",
-                "failed: '< 90%' | 1ms | false"
+            value = {"unavailable: '< 7s' | 4s | false", "failed: '< 90%' | 4s | true", "failed: '< 90%' | 1ms | false"
             })
     void metThresholdSuggestsAStricterOne(String threshold, String pause, boolean isSuggested, @TempDir Path directory)
             throws IOException {

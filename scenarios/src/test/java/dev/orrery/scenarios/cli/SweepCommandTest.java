@@ -64,7 +64,7 @@ final class SweepCommandTest {
     }
 
     @Test
-    void faultWithoutEffectIsCountedBySeed() throws IOException {
+    void onlyAFaultWithoutEffectInAnySeedGetsAWarning() throws IOException {
         // The loss hits a message in some of these seeds.
         write("""
                 name: idle-faults
@@ -80,10 +80,9 @@ final class SweepCommandTest {
                 .lines()
                 .filter(line -> line.startsWith("WARNING"))
                 .toList();
-        assertEquals(2, warnings.size(), warnings::toString);
-        assertTrue(warnings.get(0).startsWith("WARNING  in 5 of 10 seeds (the smallest is 0x0)"), warnings::toString);
+        assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(
-                warnings.get(1)
+                warnings.get(0)
                         .startsWith("WARNING  timeout at 1s (faults.1) had no effect in any seed: no timer 'lease'"),
                 warnings::toString);
     }

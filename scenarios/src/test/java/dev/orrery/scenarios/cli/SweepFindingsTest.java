@@ -23,15 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SweepFindingsTest {
     private static final int SEEDS = 4;
 
-    private static final List<String> FINDINGS = List.of(
-            "did not recover",
-            "two leaders",
-            "two holders",
-            "never succeeded again",
-            "(faults.0)",
-            "(faults.1)",
-            "held the load back",
-            "before its first fault");
+    private static final List<String> FINDINGS =
+            List.of("? works-at-the-end", "held the load back", "before its first fault");
 
     private static final List<String> SYSTEMS = List.of(
             "system: {name: raft-kv, nodes: 3}\nworkload: {name: register, rate: 20/s}",
@@ -76,14 +69,12 @@ final class SweepFindingsTest {
                 .out()
                 .lines()
                 .toList()) {
-            Matcher seeds = Pattern.compile("in (\\d) of \\d seeds \\((?:the smallest is )?0x(\\d)\\)")
+            Matcher seeds = Pattern.compile("(\\d) (?:of \\d )?seeds?(?: \\((?:the smallest is )?|, smallest )0x(\\d)")
                     .matcher(line);
             List<Integer> found = seeds.find()
                     ? List.of(Integer.valueOf(seeds.group(1)), Integer.valueOf(seeds.group(2)))
                     : List.of(SEEDS, 0);
-            FINDINGS.stream()
-                    .filter(finding -> line.startsWith("WARNING") && line.contains(finding))
-                    .forEach(finding -> actual.put(finding, found));
+            FINDINGS.stream().filter(line::contains).forEach(finding -> actual.put(finding, found));
         }
         assertEquals(expected, actual, text);
     }

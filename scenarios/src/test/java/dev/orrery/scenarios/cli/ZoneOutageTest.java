@@ -49,10 +49,10 @@ final class ZoneOutageTest {
     }
 
     @Test
-    void reportWarnsOnlyIfTheSystemDidNotRecover() throws IOException {
-        assertFalse(report("").contains("did not recover"));
+    void reportSaysIfTheSystemDidNotRecover() throws IOException {
+        assertFalse(report("").contains("works-at-the-end"));
         assertTrue(
-                report("  - {kill: {target: {mode: majority}}, at: 1500ms}\n").contains("did not recover"));
+                report("  - {kill: {target: {mode: majority}}, at: 1500ms}\n").contains("works-at-the-end"));
     }
 
     @Test

@@ -3,11 +3,13 @@ package dev.orrery.scenarios.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,12 +44,12 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
     }
 
     @Test
-    void mergedSweepHasTheWarningsOfANewSweep() {
+    void mergedSweepHasTheVerdictOfANewSweep() {
         JsonNode merged = json("sweep", "merge", "runs/backlog/sweep/0x0..0x1/part.json", "--out", "merged", "--json");
         JsonNode again = json("sweep", "backlog.yaml", "--seeds", "2", "--out", "again/", "--json");
 
         assertEquals("faults.2", merged.at("/faultWarnings/0/key").asString());
-        assertEquals(again.get("warnings"), merged.get("warnings"));
+        assertEquals(again.get("verdict"), merged.get("verdict"));
     }
 
     @Test
@@ -59,11 +61,21 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
 
     private List<Object> migrated(String run) throws Exception {
         RunResult result = SavedRun.result(files.path(run));
+        // Version 0.7.0 had no doubts, warned about a backlog, and called fewer outages a bound.
         return List.of(
-                result.checks(),
-                result.plan(),
+                result.checks().stream()
+                        .filter(check -> !StandingCheck.isDoubt(check.name()))
+                        .toList(),
+                result.plan().steps(),
+                result.plan().warnings().stream()
+                        .filter(warning -> !warning.key().equals("workload.rate"))
+                        .toList(),
                 result.breakdown(),
-                result.details(),
+                result.details().overlaps(),
+                result.impact().facts(),
+                result.impact().periods().stream()
+                        .map(period -> Arrays.asList(period.label(), period.requests(), period.p99(), period.harm()))
+                        .toList(),
                 result.notices(),
                 result.exhibits(),
                 String.valueOf(result.balance()));

@@ -90,7 +90,9 @@ final class DecidingDefaultsTest {
                         + "faults: [" + partition
                         + ", at: 1500ms}, {partition: {between: [c1, servers]}, for: 15s, at: " + length + "}]";
         CheckVerdict check = run(text, "duration=" + duration).result().checks().get(0);
-        assertEquals(List.of(Verdict.PASS, isExercised), List.of(check.verdict(), check.notExercised() == null));
+        assertEquals(
+                List.of(isExercised ? Verdict.PASS : Verdict.INCONCLUSIVE, isExercised),
+                List.of(check.verdict(), check.notExercised() == null));
     }
 
     @Test

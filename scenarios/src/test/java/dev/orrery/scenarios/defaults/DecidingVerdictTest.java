@@ -47,6 +47,8 @@ final class DecidingVerdictTest {
         "lock-without-quorum, 3",
         "overloaded-pool, 3",
         "dead-shard, 3",
+        "rare-keys, 3",
+        "dead-clients, 3",
         "fault-never-fires, 3",
         "check-not-exercised, 3",
         "closed-loop, 3",
@@ -64,7 +66,7 @@ final class DecidingVerdictTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"deadlock-and-delay", "overloaded-pool", "dead-shard"})
+    @CsvSource({"deadlock-and-delay", "overloaded-pool", "dead-shard", "rare-keys", "dead-clients"})
     void thresholdInTheMessageAllowsTheEnd(String name) throws IOException {
         String message = json(orrery("run", doubtful(name), "--seed", "1"))
                 .get("checks")
@@ -84,6 +86,36 @@ final class DecidingVerdictTest {
     @CsvSource({"fault-never-fires", "check-not-exercised", "dead-shard"})
     void sweepIsInconclusiveIfEachOfItsRunsIs(String name) {
         assertEquals(3, orrery("sweep", doubtful(name), "--seeds", "3").exitCode());
+    }
+
+    @Test
+    void rareKeysThatRecoverPass() {
+        assertEquals(
+                0,
+                orrery("run", doubtful("rare-keys"), "--seed", "1", "--set", "faults.0.for=11s")
+                        .exitCode());
+    }
+
+    @Test
+    void unrelatedRandomFaultsHideNoDeadShardInSeeds0To7() {
+        JsonNode sweep = json(orrery(
+                "sweep",
+                doubtful("dead-shard"),
+                "--seeds",
+                "8",
+                "--set",
+                "heal=null",
+                "--set",
+                "nemesis={profile: clocks, for: 30s}"));
+        assertEquals("inconclusive", sweep.get("verdict").asString());
+    }
+
+    @Test
+    void expectedFailureIsNotMissingIfItsFaultNeverFired() {
+        assertEquals(
+                3,
+                orrery("sweep", doubtful("fault-never-fires"), "--seeds", "2", "--set", "expect=linearizable")
+                        .exitCode());
     }
 
     @Test

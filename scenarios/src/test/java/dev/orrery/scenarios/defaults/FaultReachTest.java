@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.keys.FaultKeys;
+import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -73,11 +74,10 @@ final class FaultReachTest {
         List<String> wrong = new ArrayList<>();
         for (String plan : plans) {
             NodeViews views = NodeViews.of(DefaultsTest.valid(text + plan), 1);
-            boolean isReported = !views.run()
-                    .result()
-                    .plan()
-                    .warnings(FaultWarning.Topic.FAULT)
-                    .isEmpty();
+            ExecutedPlan executed = views.run().result().plan();
+            boolean isReported = plan.startsWith("nemesis")
+                    ? executed.effective().isEmpty()
+                    : !executed.warnings(FaultWarning.Topic.FAULT).isEmpty();
             assertEquals(isReported, views.run().effectiveFaults().isEmpty(), "seed 1, " + plan);
             // A server that nothing talks to still sees its own start.
             boolean isIgnoredNewcomer = isReported && plan.contains("add-node");
@@ -165,6 +165,6 @@ final class FaultReachTest {
     }
 
     private static Verdict verdict(Scenario scenario, long seed) {
-        return run(scenario, seed).result().outcome().verdict();
+        return run(scenario, seed).result().amongSeeds();
     }
 }

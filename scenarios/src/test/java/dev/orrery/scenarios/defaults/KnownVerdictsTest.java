@@ -49,7 +49,11 @@ final class KnownVerdictsTest {
         Scenario scenario = WidenedScenario.read(Files.readString(file)).orElseThrow();
         RunResult result = Runs.run(Subject.of(scenario, ""), scenario.seed().orElse(new Seed(1)), RunOptions.LEAN)
                 .result();
-        assertTrue(result.outcome().expected(), result.checks()::toString);
+        assertTrue(
+                result.outcome().expected()
+                        || (result.hasOnlyOmissions()
+                                && scenario.expectedFailure().isEmpty()),
+                result.checks()::toString);
     }
 
     @ParameterizedTest

@@ -98,7 +98,7 @@ final class LockDefaultsTest {
     @Test
     void deadServerFailsOnlyALimitOnTheOutage() {
         String text = CENTRAL + "faults: [{kill: n1, at: 1s}]\nduration: 25s";
-        assertVerdict(Verdict.PASS, text);
+        assertVerdict(Verdict.INCONCLUSIVE, text);
         assertVerdict(Verdict.FAIL, text + "\nthresholds: {unavailable: '< 20s'}");
     }
 

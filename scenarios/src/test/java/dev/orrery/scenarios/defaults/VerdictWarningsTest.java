@@ -46,9 +46,8 @@ final class VerdictWarningsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"disks, 6, 1, 0, 1", "partitions, 0, 0.5, 1, 1"})
-    void sweepCountsOnlyEffectiveFaults(String profile, int untested, double bound, int kinds, int warnings)
-            throws IOException {
+    @CsvSource({"disks, 6, 1, 0", "partitions, 0, 0.5, 1"})
+    void sweepCountsOnlyEffectiveFaults(String profile, int untested, double bound, int kinds) throws IOException {
         String scenario =
                 "system: load-balancer\nduration: 10s\nworkload: requests\nnemesis: {intensity: 90%, profile: "
                         + profile + "}";
@@ -56,6 +55,5 @@ final class VerdictWarningsTest {
         assertEquals(untested, sweep.get("untested").asInt());
         assertEquals(bound, sweep.get("outlook").get("failureBound95").asDouble());
         assertEquals(kinds, sweep.get("faults").size());
-        assertEquals(warnings, sweep.get("warnings").size());
     }
 }

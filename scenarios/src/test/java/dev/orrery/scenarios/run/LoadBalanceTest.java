@@ -162,9 +162,9 @@ final class LoadBalanceTest {
     void onlyAMembershipChangeMovesKeys() {
         String limit = "thresholds: {moved-keys: \"< 1%\"}\n";
         String join = "faults: [{add-node: {}, at: 1s}]";
-        assertEquals(List.of(Verdict.PASS), verdicts(dynamo(160, limit)));
+        assertEquals(List.of(Verdict.INCONCLUSIVE), verdicts(dynamo(160, limit)));
         assertEquals(List.of(Verdict.FAIL), verdicts(dynamo(160, limit + join)));
-        assertEquals(List.of(Verdict.PASS), verdicts(files(160, limit)));
+        assertEquals(List.of(Verdict.INCONCLUSIVE), verdicts(files(160, limit)));
         assertEquals(List.of(Verdict.FAIL), verdicts(files(160, limit + join)));
     }
 

@@ -96,11 +96,11 @@ final class LockZonesTest {
     }
 
     @Test
-    void limitOnAZoneIncludesItsWaitForOtherZones() {
+    void waitForOtherZonesIsNoOutageOfAZone() {
         RunResult result = inZones(
                 RAFT,
                 sections("1s", "30s"),
                 "thresholds: {unavailable: [{limit: '< 500ms', zone: a}, {limit: '< 2s', zone: a, until: 15s}]}");
-        assertEquals(List.of(Verdict.FAIL, Verdict.PASS), thresholds(result));
+        assertEquals(List.of(Verdict.PASS, Verdict.PASS), thresholds(result));
     }
 }

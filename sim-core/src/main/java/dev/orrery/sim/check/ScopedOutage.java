@@ -77,7 +77,7 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
     }
 
     /** Returns the number of keys that failed after the bound and never succeeded again, or 0 if a tenth of the failed keys did. */
-    static int unjudgedKeys(List<Request> requests, History history, long from, long bound) {
+    public static int unjudgedKeys(List<Request> requests, History history, long from, long bound) {
         // A request that was just sent can be overdue because its client was busy, which says nothing about its key.
         Predicate<Request> isMissed = OperationOutage.isMissed(bound)
                 .and(request -> request.isFinished() || request.serviceTime() > Math.min(bound, request.timeout()));

@@ -131,7 +131,8 @@ final class Schedule {
     }
 
     private String neverReported(Trigger trigger) {
-        return "no node reported " + trigger + (context.isHealed() ? " before the heal" : "");
+        return "no node reported " + trigger
+                + (context.origin > 0 ? " after the test started" : context.isHealed() ? " before the heal" : "");
     }
 
     /**

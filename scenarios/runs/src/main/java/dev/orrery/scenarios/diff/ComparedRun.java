@@ -114,7 +114,7 @@ public record ComparedRun(
         Map<String, String> verdicts = new LinkedHashMap<>();
         for (CheckVerdict check : result.checks()) {
             String reason = check.notExercised();
-            String verdict = (reason == null ? check.verdict() : Verdict.PASS).word();
+            String verdict = check.verdict().word();
             verdicts.put(check.name(), verdict);
             checks.put(check.name(), reason == null ? verdict + ": " + check.message() : "not exercised: " + reason);
         }

@@ -45,7 +45,9 @@ public record CheckedHistory(
         List<Verdict> verdicts = results.stream().map(CheckVerdict::verdict).toList();
         return verdicts.contains(Verdict.FAIL)
                 ? Verdict.FAIL
-                : verdicts.contains(Verdict.INCONCLUSIVE) ? Verdict.INCONCLUSIVE : Verdict.PASS;
+                : verdicts.contains(Verdict.INCONCLUSIVE) || results.stream().noneMatch(CheckVerdict::isPassed)
+                        ? Verdict.INCONCLUSIVE
+                        : Verdict.PASS;
     }
 
     /**

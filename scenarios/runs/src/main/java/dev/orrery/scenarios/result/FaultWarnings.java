@@ -78,6 +78,14 @@ public final class FaultWarnings {
                 .toList();
     }
 
+    /** Names the faults and checks that did not take place in some of a number of runs, each with its number of seeds. */
+    public List<String> sometimesOmitted(long runs) {
+        return rows.values().stream()
+                .filter(row -> row.runs() < runs && !row.warning().fired())
+                .map(row -> row.warning().fault() + " in " + Counted.of(row.runs(), "seed"))
+                .toList();
+    }
+
     /** Returns the warnings for a number of runs: the settings that any run warned about, and last the faults that affected no run. */
     public List<String> lines(long runs) {
         Stream<String> settings = rows.values().stream()

@@ -54,6 +54,9 @@ public record SeedCounts(
      * @param ifMissing the verdict if something is {@link #missing}, which is a failure only if no further seeds could show it
      */
     public Judgement judge(Verdict ifMissing) {
+        if (failed + shown == 0 && doubt().isEmpty() && ifMissing != Verdict.PASS && !omitted.isEmpty()) {
+            return new Judgement(Verdict.INCONCLUSIVE, omitted);
+        }
         List<String> reasons = new ArrayList<>();
         if (failed > 0) {
             reasons.add(Counted.of(failed, "run") + " failed"
@@ -65,12 +68,9 @@ public record SeedCounts(
         if (!reasons.isEmpty()) {
             return new Judgement(failed > 0 ? Verdict.FAIL : ifMissing, reasons);
         }
-        if (!doubt().isEmpty()) {
-            reasons.add(doubt());
-        } else if (ifMissing != Verdict.PASS && shown == 0) {
-            reasons.addAll(omitted);
-        }
-        return new Judgement(reasons.isEmpty() ? Verdict.PASS : Verdict.INCONCLUSIVE, reasons);
+        return doubt().isEmpty()
+                ? new Judgement(Verdict.PASS, List.of())
+                : new Judgement(Verdict.INCONCLUSIVE, List.of(doubt()));
     }
 
     private boolean lacksExpectedFailure() {

@@ -40,7 +40,6 @@ final class FindingsTest {
         RunResult result = Runs.run(Subject.of(scenario, text), scenario.seed().orElseThrow(), RunOptions.LEAN)
                 .result();
 
-        assertEquals(
-                Verdict.PASS, result.outcome().verdict(), () -> result.checks().toString());
+        assertEquals(Verdict.PASS, result.amongSeeds(), () -> result.checks().toString());
     }
 }

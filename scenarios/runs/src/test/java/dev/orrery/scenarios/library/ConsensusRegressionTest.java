@@ -45,6 +45,7 @@ final class ConsensusRegressionTest {
                   - {partition: {between: [n1, n3]}, at: 620ms, for: 370ms}
                   - {partition: {target: n1, direction: from}, at: 740ms, for: 250ms}
                   - {partition: {target: n1, direction: to}, at: 795ms, for: 195ms}
+                thresholds: {unavailable: '>= 0s'}
                 """);
     }
 

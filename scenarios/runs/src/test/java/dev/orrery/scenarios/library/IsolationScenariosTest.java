@@ -170,8 +170,7 @@ final class IsolationScenariosTest {
 
     private static void assertAnomaly(@Nullable String anomaly, RunResult result) {
         String checks = result.checks().toString();
-        assertEquals(
-                anomaly == null ? Verdict.PASS : Verdict.FAIL, result.outcome().verdict(), checks);
+        assertEquals(anomaly == null ? Verdict.PASS : Verdict.FAIL, result.amongSeeds(), checks);
         assertTrue(anomaly == null || checks.contains(anomaly), checks);
     }
 }

@@ -161,7 +161,7 @@ final class CheckStatesTest {
         return switch (verdict) {
             case PASS -> notExercised == null ? "passes: " + message : "not-exercised: " + notExercised;
             case FAIL -> "fails: " + message;
-            case INCONCLUSIVE -> "inconclusive: " + message;
+            case INCONCLUSIVE -> (notExercised == null ? "inconclusive: " : "not-exercised: ") + message;
         };
     }
 

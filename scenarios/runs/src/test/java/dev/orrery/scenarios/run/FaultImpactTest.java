@@ -88,21 +88,6 @@ final class FaultImpactTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kill: c2, true", "pause: c2, true", "pause: resource, false"})
-    void backlogIsBlamedOnAClientOnlyIfItWasStopped(String fault, boolean isBlamed) throws IOException {
-        RunResult result = run("""
-                system: redlock
-                workload: {name: critical-section, clients: 3, rate: 6/s, options: {length: 20ms}}
-                faults: [{%s, at: 1s, for: 3s}]
-                """.formatted(fault));
-
-        assertEquals(
-                isBlamed,
-                result.plan().caveats().stream()
-                        .anyMatch(warning -> warning.text().contains("c2")));
-    }
-
-    @ParameterizedTest
     @CsvSource({"100ms, 1, true", "100ms, 3, true", "100us, 1, false", "100us, 3, false"})
     void pausedClientHidesNoShortageOfClients(String latency, int clients, boolean isShort) throws IOException {
         RunResult result = run("""
@@ -114,21 +99,8 @@ final class FaultImpactTest {
                 """.formatted(latency, clients));
 
         assertEquals(
-                isShort ? List.of("workload.clients", "workload.rate") : List.of("workload.rate"),
+                isShort ? List.of("workload.clients") : List.of(),
                 result.plan().caveats().stream().map(warning -> warning.key()).toList());
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void pausedHoldersBacklogIsNamedWithAnyVerdict(boolean checksLease) throws IOException {
-        RunResult result = run("""
-                system: {name: redlock, options: {ttl: 1s, checks-lease: %s}}
-                workload: {name: critical-section, clients: 3, options: {length: 100ms}}
-                faults: [{pause: holder, when: {event: lock-acquired}, for: 5s}]
-                """.formatted(checksLease));
-
-        assertTrue(result.plan().caveats().stream()
-                .anyMatch(warning -> warning.key().equals("workload.rate")));
     }
 
     @ParameterizedTest
@@ -212,13 +184,19 @@ final class FaultImpactTest {
     }
 
     @Test
-    void thinkingClientsGetAWarningOnlyWithAnOutage() throws IOException {
+    void thinkingClientsMeetAPercentageOnlyWithoutAnOutage() throws IOException {
         String closed =
                 "system: raft-kv\nworkload: {name: register, clients: 1, think: 100ms}\nthresholds: {answered: '> 50%'}\n";
-        assertEquals(List.of(), warnings(run(closed)));
+        assertEquals(Verdict.PASS, run(closed).outcome().verdict());
         String later = closed.replace("'> 50%'", "{limit: '> 50%', from: 4s}");
-        assertEquals(List.of(), warnings(run(later + "faults: [{pause: all, at: 1s, for: 1s}]")));
-        assertEquals(List.of("workload.think"), warnings(run(closed + "faults: [{pause: all, at: 2s, for: 2s}]")));
+        assertEquals(
+                Verdict.PASS,
+                run(later + "faults: [{pause: all, at: 1s, for: 1s}]").outcome().verdict());
+        assertEquals(
+                Verdict.INCONCLUSIVE,
+                run(closed + "faults: [{pause: all, at: 2s, for: 2s}]")
+                        .outcome()
+                        .verdict());
     }
 
     @Test
@@ -256,13 +234,14 @@ final class FaultImpactTest {
     }
 
     @Test
-    void lockIsTimedByItsAcquisitionsAndWarnsOfAPooledLimit() throws IOException {
+    void lockIsTimedByItsAcquisitions() throws IOException {
         String lock =
                 "system: redlock\nworkload: {name: critical-section, rate: 1/s, options: {length: 300ms}}\nthresholds: {%s-latency.p50: '< 1s'}";
         RunResult pooled = run(lock.formatted("op"));
         assertTrue(requireNonNull(pooled.impact().periods().get(0).p99()).nanos() < 300 * MILLI);
-        assertEquals(List.of("thresholds"), warnings(pooled));
-        assertEquals(List.of(), warnings(run(lock.formatted("acquire"))));
+        assertEquals(
+                run(lock.formatted("acquire")).thresholds().get(0).value(),
+                pooled.thresholds().get(0).value());
     }
 
     @Test

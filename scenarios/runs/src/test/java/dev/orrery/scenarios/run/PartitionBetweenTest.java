@@ -46,8 +46,8 @@ final class PartitionBetweenTest {
     void otherServersReachBothSides(String sides, String groups) {
         assertEquals(
                 groups,
-                run(RAFT.formatted(sides)).executedScenario().faults().faults().stream()
-                        .map(planned -> ((Partition) planned.fault()).groups())
+                run(RAFT.formatted(sides)).faults().stream()
+                        .map(fault -> ((Partition) fault.planned().fault()).groups())
                         .toList()
                         .toString());
     }

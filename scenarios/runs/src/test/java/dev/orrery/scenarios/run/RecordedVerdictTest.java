@@ -34,7 +34,7 @@ final class RecordedVerdictTest {
     @ParameterizedTest
     @CsvSource({"5000, 10000, INCONCLUSIVE", "8800, 10000, INCONCLUSIVE", "9200, 10000, PASS", "2000, 9500, PASS"})
     void finalOutageIsInconclusiveIfItExceedsTheTimeout(long from, long until, Verdict expected) {
-        assertEquals(expected, verdict(new Records("").writes(from, until, HIT)));
+        assertEquals(expected, verdict(new Records("").requests(from, until, HIT)));
     }
 
     @ParameterizedTest
@@ -45,24 +45,31 @@ final class RecordedVerdictTest {
                 "unavailable: '>= 0s' | PASS",
                 "unavailable: '> 4s' | PASS",
                 "unavailable: '> 6s' | INCONCLUSIVE",
-                "error-rate: '> 10%' | PASS",
+                "error-rate: '> 10%' | INCONCLUSIVE",
                 "answered: '>= 10%' | INCONCLUSIVE",
                 "unavailable: '< 8s' | INCONCLUSIVE",
                 "unavailable: {limit: '>= 0s', until: 4s} | INCONCLUSIVE",
                 "unavailable: '< 2s' | FAIL"
             })
     void onlyALimitThatExpectsTheFinalOutageAllowsIt(String limit, Verdict expected) {
-        assertEquals(expected, verdict(new Records("thresholds: {" + limit + "}").writes(5000, 10_000, HIT)));
+        assertEquals(expected, verdict(new Records("thresholds: {" + limit + "}").requests(5000, 10_000, HIT)));
     }
 
     @Test
     void deadZoneIsInconclusive() {
-        assertEquals(List.of("works-at-the-end"), doubts(new Records("").writes(5000, 10_000, HIT, SPARED)));
+        assertEquals(List.of("works-at-the-end"), doubts(new Records("").requests(5000, 10_000, HIT, SPARED)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, PASS", "b, INCONCLUSIVE"})
+    void limitForAZoneAllowsOnlyTheOutageOfThatZone(String zone, Verdict expected) {
+        Records record = new Records("thresholds: {unavailable: {limit: '>= 0s', zone: " + zone + "}}");
+        assertEquals(expected, verdict(record.requests(5000, 10_000, HIT, SPARED)));
     }
 
     @Test
     void unavailableIncludesTheOutageOfOneZone() {
-        MeasuredRun run = new Records("").writes(2000, 5000, HIT, SPARED).measured();
+        MeasuredRun run = new Records("").requests(2000, 5000, HIT, SPARED).measured();
         assertEquals(
                 2905 * Records.MS,
                 run.metrics()
@@ -75,7 +82,7 @@ final class RecordedVerdictTest {
     @CsvSource({"10ms, FAIL", "30ms, PASS"})
     void limitWithoutAZoneHasTheValueOfTheWorstZone(String limit, Verdict expected) {
         RunResult.Threshold result = new Records("thresholds: {op-latency.p50: '< " + limit + "'}")
-                .writes(0, 0, HIT, SPARED, new Zone("far", 25, false))
+                .requests(0, 0, HIT, SPARED, new Zone("far", 25, false))
                 .judged()
                 .thresholds()
                 .get(0);
@@ -85,7 +92,7 @@ final class RecordedVerdictTest {
     @Test
     void throughputIsTheSumOfAllZones() {
         assertEquals(
-                Verdict.PASS, verdict(new Records("thresholds: {throughput: '> 15/s'}").writes(0, 0, HIT, SPARED)));
+                Verdict.PASS, verdict(new Records("thresholds: {throughput: '> 15/s'}").requests(0, 0, HIT, SPARED)));
     }
 
     @ParameterizedTest
@@ -94,7 +101,7 @@ final class RecordedVerdictTest {
         assertEquals(
                 expected,
                 verdict(new Records(PAUSE)
-                        .writes(0, 0, HIT)
+                        .requests(0, 0, HIT)
                         .fired(2000, faultEnd)
                         .leader(1, 100)
                         .leader(2, 2200)));
@@ -104,13 +111,13 @@ final class RecordedVerdictTest {
     void faultThatNeverFiredIsInconclusive() {
         assertEquals(
                 List.of("faults-fire"),
-                doubts(new Records(PAUSE).writes(0, 0, HIT).neverFired()));
+                doubts(new Records(PAUSE).requests(0, 0, HIT).neverFired()));
     }
 
     @ParameterizedTest
     @CsvSource({"2900, INCONCLUSIVE", "2000, PASS"})
     void faultInTheWarmUpCountsIfItMissesTheLimit(long failsUntil, Verdict expected) {
         Records record = new Records(PAUSE + "warm-up: 4s\nthresholds: {answered: '>= 99%'}");
-        assertEquals(expected, verdict(record.writes(2000, failsUntil, HIT).fired(2000, 3000)));
+        assertEquals(expected, verdict(record.requests(2000, failsUntil, HIT).fired(2000, 3000)));
     }
 }

@@ -54,17 +54,17 @@ final class Records {
     /** Starts a record of a Raft scenario with further keys. */
     Records(String keys) {
         String text =
-                "name: recorded\nsystem: {name: raft-kv, nodes: 3}\nduration: 10s\nworkload: {name: register, rate: 10/s}\nchecks: [linearizable]\n"
+                "name: recorded\nsystem: {name: raft-kv, nodes: {count: 3, zones: [a, b]}}\nduration: 10s\nworkload: {name: register, rate: 10/s, zones: [a, b]}\nchecks: [linearizable]\n"
                         + keys;
         scenario = Objects.requireNonNull(ScenarioReader.read("recorded", text).scenario());
     }
 
-    /** Adds a write every 100 ms for each zone, which takes the given time. It fails from {@code failsFrom} until {@code failsUntil}. */
-    Records writes(long failsFrom, long failsUntil, Zone... zones) {
+    /** Adds a request every 100 ms for each zone, which takes the given time. It fails from {@code failsFrom} until {@code failsUntil}. */
+    Records requests(long failsFrom, long failsUntil, Zone... zones) {
         for (long at = 0; at < 10_000; at += 100) {
             for (int client = 0; client < zones.length; client++) {
                 Zone zone = zones[client];
-                write(client, zone, (at + 30L * client) * MS, zone.isHit() && at >= failsFrom && at < failsUntil);
+                request(client, zone, (at + 30L * client) * MS, zone.isHit() && at >= failsFrom && at < failsUntil);
             }
         }
         return this;
@@ -73,18 +73,20 @@ final class Records {
     /** A zone with one client. */
     record Zone(String name, long latency, boolean isHit) {}
 
-    private void write(int process, Zone zone, long at, boolean fails) {
+    private void request(int process, Zone zone, long at, boolean fails) {
         String client = "c" + (process + 1);
         long end = at + zone.latency() * MS;
+        boolean isFirst = requests.isEmpty();
+        String f = isFirst ? "write" : "read";
         history.setZone(client, zone.name());
-        int index = history.invoke(process, client, "write", null, (long) requests.size(), at, at);
+        int index = history.invoke(process, client, f, null, isFirst ? (Object) 1L : null, at, at);
         if (fails) {
             history.fail(index, "unavailable", end);
         } else {
-            history.ok(index, null, end);
+            history.ok(index, isFirst ? null : (Object) 1L, end);
         }
-        requests.add(new Request(
-                index, client, "write", null, at, at, end, 1000 * MS, 0, fails ? Outcome.FAILED : Outcome.OK, 1));
+        requests.add(
+                new Request(index, client, f, null, at, at, end, 1000 * MS, 0, fails ? Outcome.FAILED : Outcome.OK, 1));
     }
 
     Records leader(int node, long from) {

@@ -6,6 +6,7 @@ import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.compare.Comparison;
 import dev.orrery.scenarios.compare.Variant;
 import dev.orrery.scenarios.compare.VariantResult;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.SeedRange;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,9 @@ public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
         }
         comparison.notes().forEach(note -> lines.add(TextLayout.field("note", note)));
         lines.addAll(symbols.warnings(comparison.warnings()));
+        if (comparison.verdict() == Verdict.INCONCLUSIVE) {
+            lines.add(symbols.verdict(Verdict.INCONCLUSIVE) + "  not all runs passed; `orrery sweep` shows why");
+        }
         lines.add(symbols.strong(comparison.best().heading().toUpperCase(Locale.ROOT)) + "  "
                 + comparison.best().sentence());
         return lines;

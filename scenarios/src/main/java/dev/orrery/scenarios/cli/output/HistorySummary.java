@@ -61,7 +61,7 @@ public record HistorySummary(CheckedHistory checked, StatusSymbols symbols) {
                 .map(CheckVerdict::name)
                 .toList();
         if (names.isEmpty()) {
-            return symbols.success("PASSED") + "  but no check was exercised, in " + time;
+            return symbols.verdict(checked.verdict()) + "  the history gave no check anything to examine";
         }
         long untested = checked.results().stream()
                 .filter(result -> result.notExercised() != null)

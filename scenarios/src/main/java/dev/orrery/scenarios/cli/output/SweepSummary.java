@@ -86,6 +86,9 @@ public final class SweepSummary {
                     "untested",
                     Format.count(summary.seedsWithoutFaults(), "seed") + " passed without a fault that had an effect");
         }
+        if (!summary.sometimesOmitted().isEmpty()) {
+            addField("untested", String.join(", ", summary.sometimesOmitted()));
+        }
         if (summary.expectsFailure()) {
             addField("expected", summary.expectedFailures());
         }

@@ -69,8 +69,7 @@ final class SettingWarnings {
         isolatedSeparately(scenario).ifPresent(warnings::add);
         scenario.thresholds().forEach(limit -> ignoredPart(limit).ifPresent(warnings::add));
         scenario.thresholds().forEach(limit -> hiddenMetric(limit, played).ifPresent(warnings::add));
-        if (judged.outcome().verdict() == Verdict.PASS) {
-
+        if (judged.outcome().verdict() != Verdict.FAIL) {
             slowWithoutCpu(scenario).ifPresent(warnings::add);
             if (!judged.notGuaranteed().isEmpty()) {
                 staleReads(scenario).ifPresent(warnings::add);

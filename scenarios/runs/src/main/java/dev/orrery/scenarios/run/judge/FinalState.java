@@ -1,24 +1,26 @@
 package dev.orrery.scenarios.run.judge;
 
-import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.run.measure.MeasuredRequests;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
+import dev.orrery.scenarios.run.measure.Unrecovered;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.Request;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The check {@link StandingCheck#WORKS_AT_THE_END}. A system that has stopped working violates no safety check. */
+/** The check {@link StandingCheck#WORKS_AT_THE_END}. A system that has stopped working violates no safety check. Times are in virtual nanoseconds. */
 final class FinalState {
+    private static final String CHECK = StandingCheck.WORKS_AT_THE_END.text();
     private static final int MAX_NAMES = 3;
 
     /** The number of periods in a row that a job must miss. A fault may cost a working job one period. */
@@ -27,109 +29,174 @@ final class FinalState {
     private final MeasuredRun run;
     private final PlayedRun played;
     private final long timeout;
+    private final long end;
 
-    /** The nanoseconds at the end of the run in which no request succeeded. */
-    private final long outage;
+    /** Something that has not worked since a time, and the threshold that would allow it. */
+    private record Finding(String what, long since, MetricKind metric, String limit) {}
 
     FinalState(MeasuredRun run) {
         this.run = run;
         played = run.played();
         timeout = played.scenario().workload().timeout();
-        outage = finalOutage(run.requests());
+        end = played.endedAt();
     }
 
-    /** Returns the inconclusive verdict; empty if the system works at the end, or the scenario allows that it does not. */
-    Optional<CheckVerdict> doubt() {
-        return totalOutage().or(this::partialOutage).or(this::missedPeriods).or(this::severalLeaders);
+    /**
+     * Returns the inconclusive verdict; empty if the system works at the end, or the scenario allows that it does not.
+     *
+     * @param isHunt whether a hunt drew the faults
+     */
+    Optional<CheckVerdict> doubt(boolean isHunt) {
+        return totalOutage()
+                .or(this::deadZone)
+                .or(this::deadKeys)
+                .or(this::missedPeriods)
+                .or(this::severalLeaders)
+                .map(finding -> verdict(finding, isHunt));
     }
 
-    private Optional<CheckVerdict> totalOutage() {
-        if (outage <= timeout
-                || isAllowed(
-                        metric -> isAboutOutages(metric) && metric.part().zone().isEmpty())) {
+    /** The scenario does not say when random faults end. If they last to the end, this seed has not tested the final state, and others must. */
+    private CheckVerdict verdict(Finding finding, boolean isHunt) {
+        if (isHunt || isCoveredByRandomFaults(finding.since())) {
+            boolean needsHeal = !isHunt && played.scenario().faults().heal() == null;
+            return Verdicts.omitted(
+                    CHECK, finding.what() + (needsHeal ? ", while a random fault was active: add a 'heal'" : ""));
+        }
+        return Verdicts.unknown(
+                CHECK,
+                finding.what() + "\nto allow this, add thresholds: {"
+                        + finding.metric().word() + ": \"" + finding.limit() + "\"}");
+    }
+
+    /** Returns whether random faults have had an effect from a time to the end, without a pause that is longer than the timeout. */
+    private boolean isCoveredByRandomFaults(long since) {
+        long coveredUntil = since;
+        for (ExecutedFault fault : played.faults().random()) {
+            if (fault.at() - timeout <= coveredUntil
+                    && !played.faults().withoutEffect().containsKey(fault.id())) {
+                coveredUntil = Math.max(coveredUntil, fault.activeUntil());
+            }
+        }
+        return coveredUntil > since && coveredUntil >= end - timeout;
+    }
+
+    private Optional<Finding> totalOutage() {
+        long outage = finalOutage();
+        if (outage <= timeout || isAllowed(MetricKind.UNAVAILABLE::equals, "")) {
             return Optional.empty();
         }
-        return Optional.of(verdict(
-                "no request succeeded in the last " + Durations.brief(outage), MetricKind.UNAVAILABLE, ">= 0s"));
+        return Optional.of(new Finding(
+                "no request succeeded in the last " + Durations.brief(outage),
+                end - outage,
+                MetricKind.UNAVAILABLE,
+                ">= 0s"));
     }
 
-    /** The test of services stops before they are healed and verified, so only its requests after the last fault show their final state. */
-    private long finalOutage(MeasuredRequests requests) {
-        if (!played.scenario().system().hasServices()) {
-            return requests.unfinishedOutage();
+    private long finalOutage() {
+        MeasuredRequests requests = run.requests();
+        if (played.scenario().system().hasServices()) {
+            // The test stops before the services are healed and verified, so only its requests after the last fault
+            // count.
+            long until = requests.ledger().until();
+            boolean isVerified = played.history().operations().stream()
+                    .anyMatch(
+                            operation -> operation.invokedAt() > until && operation.outcome() == Operation.Outcome.OK);
+            return isVerified
+                    ? 0
+                    : requests.between(Math.min(played.faults().endedAt(), until), until)
+                            .unfinishedOutage();
         }
-        long until = requests.ledger().until();
-        boolean isVerified = played.history().operations().stream()
-                .anyMatch(operation -> operation.invokedAt() > until && operation.outcome() == Operation.Outcome.OK);
-        return isVerified
-                ? 0
-                : requests.between(Math.min(played.faults().endedAt(), until), until)
-                        .unfinishedOutage();
-    }
-
-    private Optional<CheckVerdict> partialOutage() {
-        if (played.scenario().system().hasServices() || isAllowed(FinalState::isAboutOutages)) {
-            return Optional.empty();
-        }
-        List<String> zones = run.metrics().zones().stream()
-                .filter(zone -> run.requests().inZone(zone).unfinishedOutage() > timeout)
-                .map(zone -> "zone " + zone)
+        // Dead clients wait for nothing, but they do not show that the system works either.
+        List<NodeId> clients = played.clients().ids().stream()
+                .filter(client -> played.faults().principal(client.name()).equals(client.name()))
                 .toList();
-        return Optional.of(zones.isEmpty() ? run.requests().unrecovered() : zones)
-                .filter(scopes -> !scopes.isEmpty())
-                .map(scopes -> verdict(
-                        Counted.first(MAX_NAMES, scopes) + " never succeeded again", MetricKind.ANSWERED, "<= 100%"));
+        boolean areAllDown = !clients.isEmpty() && played.system().down().containsAll(clients);
+        return areAllDown
+                ? end
+                        - requests.ledger().all().stream()
+                                .filter(Request::succeeded)
+                                .mapToLong(Request::endedAt)
+                                .max()
+                                .orElse(0)
+                : requests.unfinishedOutage();
     }
 
-    private Optional<CheckVerdict> missedPeriods() {
+    private Optional<Finding> deadZone() {
+        for (String zone : run.metrics().zones()) {
+            long outage = run.requests().inZone(zone).unfinishedOutage();
+            if (outage > timeout && !isAllowed(FinalState::isAboutOutages, zone)) {
+                return Optional.of(neverAgain("zone " + zone, end - outage));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Also finds single clients, unless a threshold allows the outage of their zone. */
+    private Optional<Finding> deadKeys() {
+        if (played.scenario().system().hasServices() || isAllowed(FinalState::isAboutOutages, "")) {
+            return Optional.empty();
+        }
+        List<String> excused = run.metrics().zones().stream()
+                .filter(zone -> isAllowed(FinalState::isAboutOutages, zone))
+                .toList();
+        MeasuredRequests judged = excused.isEmpty()
+                ? run.requests()
+                : run.requests()
+                        .only(request -> !excused.contains(played.history().zoneOf(request.client())));
+        List<Unrecovered> dead = judged.unrecovered();
+        return dead.stream()
+                .map(Unrecovered::since)
+                .min(Long::compare)
+                .map(since -> neverAgain(
+                        Counted.first(
+                                MAX_NAMES,
+                                dead.stream().map(Unrecovered::scope).distinct().toList()),
+                        since));
+    }
+
+    private static Finding neverAgain(String scope, long since) {
+        return new Finding(scope + " never succeeded again", since, MetricKind.ANSWERED, "<= 100%");
+    }
+
+    private Optional<Finding> missedPeriods() {
         List<JobRuns.Period> periods = run.lock() instanceof JobRuns job ? job.periods() : List.of();
         JobRuns last = new JobRuns(periods.subList(Math.max(0, periods.size() - MIN_MISSED_PERIODS), periods.size()));
-        if (last.missed() < MIN_MISSED_PERIODS || isAllowed(metric -> metric.kind() == MetricKind.MISSED_PERIODS)) {
+        if (last.missed() < MIN_MISSED_PERIODS || isAllowed(MetricKind.MISSED_PERIODS::equals, "")) {
             return Optional.empty();
         }
-        return Optional.of(verdict("the job missed its last periods", MetricKind.MISSED_PERIODS, ">= 0"));
+        return Optional.of(new Finding(
+                "the job missed its last periods", last.periods().get(0).dueAt(), MetricKind.MISSED_PERIODS, ">= 0"));
     }
 
-    private Optional<CheckVerdict> severalLeaders() {
+    private Optional<Finding> severalLeaders() {
         MetricKind kind = MetricKind.SEVERAL_LEADERS;
         return played.roles()
                 .notes()
                 .leaders()
-                .ongoing(played.endedAt())
+                .ongoing(end)
                 .filter(overlap ->
-                        overlap.to() - Math.max(overlap.from(), played.faults().endedAt()) > timeout)
-                .filter(overlap ->
-                        run.metrics().unmetNeed(kind).isEmpty() && !isAllowed(metric -> metric.kind() == kind))
-                .map(overlap -> verdict(
+                        end - Math.max(overlap.from(), played.faults().endedAt()) > timeout)
+                .filter(overlap -> run.metrics().unmetNeed(kind).isEmpty() && !isAllowed(kind::equals, ""))
+                .map(overlap -> new Finding(
                         Counted.listed(overlap.nodes().stream()
                                         .map(NodeId::name)
                                         .toList()) + " were leaders from " + Durations.brief(overlap.from())
                                 + " to the end",
+                        overlap.from(),
                         kind,
                         ">= 0s"));
     }
 
-    private static boolean isAboutOutages(Metric metric) {
-        return metric.kind() == MetricKind.UNAVAILABLE || metric.kind().isShare();
+    private static boolean isAboutOutages(MetricKind metric) {
+        return metric == MetricKind.UNAVAILABLE || metric.isShare();
     }
 
-    /** Returns whether a threshold on a matching metric covers the end of the run, and holds however long the harm lasts. */
-    private boolean isAllowed(Predicate<Metric> matches) {
+    /** Returns whether a threshold on a matching metric covers a zone at the end of the run, and holds however long the harm lasts. */
+    private boolean isAllowed(Predicate<MetricKind> matches, String zone) {
         return played.scenario().thresholds().stream()
                 .anyMatch(limit -> limit.expectsHarm()
-                        && matches.test(limit.metric())
+                        && matches.test(limit.metric().kind())
+                        && List.of("", zone).contains(limit.metric().part().zone())
                         && limit.metric().part().until() >= played.scenario().duration());
-    }
-
-    /** The scenario does not say when a random fault ends, so a seed in which one hides the final state has not tested that state. */
-    private CheckVerdict verdict(String finding, MetricKind metric, String limit) {
-        String name = StandingCheck.WORKS_AT_THE_END.text();
-        boolean isHidden = played.faults().random().stream()
-                .anyMatch(fault ->
-                        fault.until() == ExecutedFault.NEVER && fault.at() <= played.endedAt() - outage + timeout);
-        return isHidden
-                ? Verdicts.omitted(name, finding + ", while a random fault was active: add a 'heal'")
-                : Verdicts.unknown(
-                        name, finding + "\nto allow this, add thresholds: {" + metric.word() + ": \"" + limit + "\"}");
     }
 }

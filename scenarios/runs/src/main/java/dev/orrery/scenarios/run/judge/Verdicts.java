@@ -35,7 +35,6 @@ final class Verdicts {
     private static final Pattern BY_CLIENT = Pattern.compile("#[0-9]+ by (c[1-9][0-9]{0,5})\\b");
 
     private final PlayedRun played;
-
     private final Progress progress;
     private boolean interrupted;
 

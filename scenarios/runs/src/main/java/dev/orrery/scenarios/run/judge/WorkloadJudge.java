@@ -25,9 +25,7 @@ import java.util.function.BiFunction;
 /** The verdict on a run with built-in clients. */
 final class WorkloadJudge implements Judge {
     private final PlayedRun played;
-
     private final Scenario scenario;
-
     private final FaultRecord faults;
     private final Course.OfWorkload course;
     private final Rerun rerun;

@@ -42,7 +42,6 @@ public final class CapacityReport {
 
     private final PlayedRun played;
     private final Scenario scenario;
-
     private final Overloads overloads;
 
     private final List<Server> servers = new ArrayList<>();

@@ -20,10 +20,9 @@ public record MeasuredRun(
         PlayedRun played,
         MeasuredRequests requests,
         @Nullable LockUsage lock,
-
         MetricValues metrics) {
 
-    /** Measures a run.  */
+    /** Measures a run. */
     public static MeasuredRun of(PlayedRun played) {
 
         WorkloadSpec workload = played.scenario().workload();

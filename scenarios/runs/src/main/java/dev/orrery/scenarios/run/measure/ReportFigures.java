@@ -36,7 +36,6 @@ public record ReportFigures(
         List<LatencyBreakdown> breakdown,
         List<Outage> outages,
         List<Outage> partialOutages,
-
         ImpactTable impact,
         List<ZoneFigures> zones,
         AttemptFigures attempts,

@@ -3,7 +3,6 @@ package dev.orrery.scenarios.run.measure;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.sim.check.ScopedOutage;
 import dev.orrery.sim.collection.Spans;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.fault.ExecutedFault;
@@ -16,12 +15,10 @@ import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -134,34 +131,6 @@ final class WaitingRequests {
     /** Omits the waits of the {@link CutOffClients}; empty if there are no such clients. */
     List<Request> withoutCutOffClients(List<Request> waiting) {
         return CutOffClients.without(waiting, stretches, played.faults()::principal);
-    }
-
-    /** Returns the clients and keys that never succeeded again although others did. */
-    List<String> unrecovered(List<Request> waiting) {
-        long timeout = played.scenario().workload().timeout();
-        // Which of a client's concurrent requests fail is arbitrary, so its stand-ins count as the client itself.
-        List<Request> byClient = withoutLostRaces(waiting).stream()
-                .map(request -> request.by(played.faults().principal(request.client())))
-                .toList();
-        List<ScopedOutage> found = ScopedOutage.find(byClient, played.history(), 0, timeout, endedAt);
-        // A rare key may simply have had no request since the other keys recovered. A client's recovery says nothing
-        // about a key.
-        Map<Boolean, Long> recoveredAt = new TreeMap<>();
-        found.stream()
-                .filter(each -> each.outage().answered())
-                .forEach(each -> recoveredAt.merge(each.isOfClient(), each.lastMissAt(), Math::max));
-        // Larger outages may explain all failures of a smaller one, as when a healthy client asks only for dead keys.
-        Set<Integer> explained = new TreeSet<>();
-        return found.stream()
-                .filter(each -> each.lastsUntil(endedAt)
-                        && each.lastMissAt() - recoveredAt.getOrDefault(each.isOfClient(), 0L) > timeout)
-                .sorted(Comparator.comparingInt(each -> -each.missed().size()))
-                .filter(each -> explained.addAll(
-                        each.missed().stream().map(Request::index).toList()))
-                .map(ScopedOutage::scope)
-                .distinct()
-                .sorted()
-                .toList();
     }
 
     /** Omits the attempts to acquire a lock that one client held for most of their wait, as the attempts of a standby. */

@@ -45,7 +45,7 @@ public record ClientRecord(
                 kind.ledger().orElseGet(() -> RequestLedger.of(HistoryRequests.of(history.operations(), now), now)),
                 clients.map(Clients::ids).orElse(List.of()),
                 clients.map(Clients::workStarts).orElse(Collections.emptyMap()),
-                kind::isLongPoll,
+                kind.longPolls(),
                 clients.map(Clients::retries).orElseGet(RetryLog::new),
                 setup.options().blind()
                         ? Witness.NONE

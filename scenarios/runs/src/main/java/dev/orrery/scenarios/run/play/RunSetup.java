@@ -35,10 +35,8 @@ final class RunSetup {
     private final Scenario scenario;
     private final Seed seed;
     private final RunOptions options;
-
     private final Simulation simulation;
     private final Cluster cluster;
-
     private final NoteRecorder notes;
     private final ReportKeeper reports = new ReportKeeper();
     private final RoleTerms terms = new RoleTerms();

@@ -1,0 +1,87 @@
+package dev.orrery.scenarios.run.measure;
+
+import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.ScopedOutage;
+import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.request.Request;
+import dev.orrery.sim.request.RequestLedger;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Some clients or keys that never succeeded again, although others did.
+ *
+ * @param scope a description, such as {@code key 8}
+ * @param since the virtual nanoseconds from which they failed
+ */
+public record Unrecovered(String scope, long since) {
+    /** The number of mean gaps between failures that may remain before the end of a run, if the failures continue. */
+    private static final int MAX_GAPS = 10;
+
+    /** Returns those of a run, sorted by their scopes. */
+    static List<Unrecovered> in(PlayedRun played, MeasuredRequests requests) {
+        // Which of a client's concurrent requests fail is arbitrary, so its stand-ins count as the client itself.
+        List<Request> byClient = requests.waiting().isEmpty()
+                ? List.of()
+                : requests.withoutLostRaces().stream()
+                        .map(request -> request.by(played.faults().principal(request.client())))
+                        .toList();
+        List<Unrecovered> named = named(played, byClient);
+        return named.isEmpty() ? rareKeys(played, requests.ledger().with(byClient)) : named;
+    }
+
+    private static List<Unrecovered> named(PlayedRun played, List<Request> requests) {
+        long timeout = played.scenario().workload().timeout();
+        List<ScopedOutage> found = ScopedOutage.find(requests, played.history(), 0, timeout, played.endedAt());
+        // A rare key may simply have had no request since the other keys recovered. A client's recovery says nothing
+        // about a key.
+        Map<Boolean, Long> recoveredAt = new TreeMap<>();
+        found.stream()
+                .filter(each -> each.outage().answered())
+                .forEach(each -> recoveredAt.merge(each.isOfClient(), each.lastMissAt(), Math::max));
+        // Larger outages may explain all failures of a smaller one, as when a healthy client asks only for dead keys.
+        Set<Integer> explained = new TreeSet<>();
+        return found.stream()
+                .filter(each -> each.lastsUntil(played.endedAt())
+                        && each.lastMissAt() - recoveredAt.getOrDefault(each.isOfClient(), 0L) > timeout)
+                .sorted(Comparator.comparingInt(each -> -each.missed().size()))
+                .filter(each -> explained.addAll(
+                        each.missed().stream().map(Request::index).toList()))
+                .map(each -> new Unrecovered(each.scope(), each.outage().from()))
+                .sorted(Comparator.comparing(Unrecovered::scope))
+                .toList();
+    }
+
+    /**
+     * Finds dead keys that each get too few requests to be named. They show in the second half of the time since the last fault started or
+     * ended: clearly more requests fail than before the faults, they do so until the end, and their keys do not succeed again.
+     */
+    private static List<Unrecovered> rareKeys(PlayedRun played, RequestLedger ledger) {
+        List<ExecutedFault> faults = played.faults().effective();
+        long end = played.endedAt();
+        long timeout = played.scenario().workload().timeout();
+        long settledAt = faults.stream()
+                .mapToLong(fault -> Math.max(fault.at(), fault.until()))
+                .max()
+                .orElse(end);
+        long from = settledAt + (end - settledAt) / 2;
+        if (end - from <= timeout) {
+            return List.of();
+        }
+        RequestLedger last = ledger.between(from, end);
+        List<Request> missed = last.only(Request::missed).due();
+        boolean lastsUntilTheEnd = missed.size() >= FaultImpact.MIN_REQUESTS
+                && end - missed.get(missed.size() - 1).endedAt() <= MAX_GAPS * (end - from) / missed.size()
+                && FaultImpact.missesClearlyMore(
+                        last.counts(), ledger.between(0, faults.get(0).at()).counts());
+        int keys = lastsUntilTheEnd
+                ? ScopedOutage.unjudgedKeys(ledger.all(), played.history(), from - timeout, timeout)
+                : 0;
+        return keys == 0 ? List.of() : List.of(new Unrecovered(Counted.of(keys, "key"), settledAt));
+    }
+}
