@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.reports.sharing.Redaction;
+import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.invocation.Reproduction;
@@ -178,7 +179,13 @@ public final class Tally {
         return result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.INCONCLUSIVE && check.notExercised() == null)
                 .min(Comparator.comparing(check -> !brokenChecks.contains(check.name())))
-                .map(check -> Group.of(Signature.of(check, result.system()), seed, check.message(), length))
+                .map(check -> Group.of(
+                        StandingCheck.isDoubt(check.name())
+                                ? new Signature(check.name(), "")
+                                : Signature.of(check, result.system()),
+                        seed,
+                        check.message(),
+                        length))
                 .orElseGet(() -> Group.of(new Signature(RUN, reason), seed, example, length));
     }
 

@@ -449,7 +449,7 @@ final class CheckCommandTest {
         assertEquals(
                 0, orrery("check", file(stale), "--level", "monotonic-reads").exitCode());
         assertEquals(
-                0, orrery("check", file(stale), "--level", "read-your-writes").exitCode());
+                3, orrery("check", file(stale), "--level", "read-your-writes").exitCode());
     }
 
     @Test

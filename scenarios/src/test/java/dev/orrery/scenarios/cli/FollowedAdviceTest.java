@@ -67,7 +67,7 @@ final class FollowedAdviceTest {
                         RAFT + "faults: [{kill: [n1, n2], at: 2s}]",
                         "thresholds={unavailable: '>= 0s'}"),
                 advice(
-                        "while a random fault was active: add a 'heal'",
+                        "once the random faults stop: add a 'heal'",
                         "system: {name: raft-kv, nodes: 3}\nduration: 20s\nworkload: {name: register, rate: 50/s}\nnemesis: partitions",
                         "heal=15s"),
                 advice(
@@ -269,7 +269,9 @@ final class FollowedAdviceTest {
                 advice.words().equals(NO_SCHEDULER)
                         ? List.of("sweep", "--seeds=1..1")
                         : List.of(
-                                "run", advice.words().startsWith("while a random") ? "--seed=0x2B" : "--seed=1", "-v"));
+                                "run",
+                                advice.words().startsWith("once the random") ? "--seed=0x2B" : "--seed=1",
+                                "-v"));
         arguments.addAll(
                 List.of(file.toString(), "--out", file.resolveSibling("runs").toString()));
         changes.forEach(change -> arguments.add(change.startsWith("--") ? change : "--set=" + change));

@@ -1,5 +1,5 @@
 name: rare-keys
 system: {name: dynamo-kv, nodes: 5}
 duration: 20s
-workload: {name: mv-register, rate: 30/s, keys: 100000}
+workload: {name: mv-register, rate: 30/s, keys: 1000}
 faults: [{kill: [n1, n2], at: 6s}]

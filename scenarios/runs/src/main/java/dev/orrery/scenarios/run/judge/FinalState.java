@@ -1,15 +1,15 @@
 package dev.orrery.scenarios.run.judge;
 
 import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.measure.MeasuredRequests;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
-import dev.orrery.scenarios.run.measure.Unrecovered;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.JobRuns;
-import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.Request;
@@ -26,13 +26,16 @@ final class FinalState {
     /** The number of periods in a row that a job must miss. A fault may cost a working job one period. */
     private static final int MIN_MISSED_PERIODS = 2;
 
+    /** The minimum time that a system gets to recover from random faults. */
+    private static final long RECOVERY_NANOS = 30_000_000_000L;
+
     private final MeasuredRun run;
     private final PlayedRun played;
     private final long timeout;
     private final long end;
 
-    /** Something that has not worked since a time, and the threshold that would allow it. */
-    private record Finding(String what, long since, MetricKind metric, String limit) {}
+    /** Something that does not work, and the threshold that would allow it. */
+    private record Finding(String what, MetricKind metric, String limit) {}
 
     FinalState(MeasuredRun run) {
         this.run = run;
@@ -46,21 +49,22 @@ final class FinalState {
      *
      * @param isHunt whether a hunt drew the faults
      */
-    Optional<CheckVerdict> doubt(boolean isHunt) {
+    Optional<CheckVerdict> doubt(boolean isHunt, Rerun rerun) {
         return totalOutage()
                 .or(this::deadZone)
                 .or(this::deadKeys)
                 .or(this::missedPeriods)
                 .or(this::severalLeaders)
-                .map(finding -> verdict(finding, isHunt));
+                .map(finding -> verdict(finding, isHunt, rerun));
     }
 
-    /** The scenario does not say when random faults end. If they last to the end, this seed has not tested the final state, and others must. */
-    private CheckVerdict verdict(Finding finding, boolean isHunt) {
-        if (isHunt || isCoveredByRandomFaults(finding.since())) {
-            boolean needsHeal = !isHunt && played.scenario().faults().heal() == null;
+    /** Random faults may strike just before the end. Such a seed has not tested the final state, so a sweep relies on its other seeds. */
+    private CheckVerdict verdict(Finding finding, boolean isHunt, Rerun rerun) {
+        if (isHunt) {
+            return Verdicts.omitted(CHECK, finding.what());
+        } else if (recoversFromRandomFaults(rerun)) {
             return Verdicts.omitted(
-                    CHECK, finding.what() + (needsHeal ? ", while a random fault was active: add a 'heal'" : ""));
+                    CHECK, finding.what() + ", but the system recovers once the random faults stop: add a 'heal'");
         }
         return Verdicts.unknown(
                 CHECK,
@@ -68,16 +72,20 @@ final class FinalState {
                         + finding.metric().word() + ": \"" + finding.limit() + "\"}");
     }
 
-    /** Returns whether random faults have had an effect from a time to the end, without a pause that is longer than the timeout. */
-    private boolean isCoveredByRandomFaults(long since) {
-        long coveredUntil = since;
-        for (ExecutedFault fault : played.faults().random()) {
-            if (fault.at() - timeout <= coveredUntil
-                    && !played.faults().withoutEffect().containsKey(fault.id())) {
-                coveredUntil = Math.max(coveredUntil, fault.activeUntil());
-            }
+    /** Returns whether a nemesis lasts until the end, and the system works again if the run continues without new faults. */
+    private boolean recoversFromRandomFaults(Rerun rerun) {
+        Scenario scenario = played.scenario();
+        if (played.faults().random().isEmpty()
+                || scenario.faults().heal() != null
+                || scenario.system().hasServices()) {
+            return false;
         }
-        return coveredUntil > since && coveredUntil >= end - timeout;
+        Scenario longer = scenario.withFaults(played.faults().executedPlan())
+                .withDuration(Math.min(Scenario.MAX_DURATION, end + Math.max(RECOVERY_NANOS, end)))
+                .withCriteria(List.of(), List.of(), List.of());
+        RunResult later = rerun.run(longer, Long.MAX_VALUE).result();
+        return !later.outcome().interrupted()
+                && later.checks().stream().allMatch(check -> check.notExercised() != null);
     }
 
     private Optional<Finding> totalOutage() {
@@ -86,10 +94,7 @@ final class FinalState {
             return Optional.empty();
         }
         return Optional.of(new Finding(
-                "no request succeeded in the last " + Durations.brief(outage),
-                end - outage,
-                MetricKind.UNAVAILABLE,
-                ">= 0s"));
+                "no request succeeded in the last " + Durations.brief(outage), MetricKind.UNAVAILABLE, ">= 0s"));
     }
 
     private long finalOutage() {
@@ -123,9 +128,9 @@ final class FinalState {
 
     private Optional<Finding> deadZone() {
         for (String zone : run.metrics().zones()) {
-            long outage = run.requests().inZone(zone).unfinishedOutage();
-            if (outage > timeout && !isAllowed(FinalState::isAboutOutages, zone)) {
-                return Optional.of(neverAgain("zone " + zone, end - outage));
+            if (run.requests().inZone(zone).unfinishedOutage() > timeout
+                    && !isAllowed(FinalState::isAboutOutages, zone)) {
+                return Optional.of(neverAgain("zone " + zone));
             }
         }
         return Optional.empty();
@@ -143,19 +148,13 @@ final class FinalState {
                 ? run.requests()
                 : run.requests()
                         .only(request -> !excused.contains(played.history().zoneOf(request.client())));
-        List<Unrecovered> dead = judged.unrecovered();
-        return dead.stream()
-                .map(Unrecovered::since)
-                .min(Long::compare)
-                .map(since -> neverAgain(
-                        Counted.first(
-                                MAX_NAMES,
-                                dead.stream().map(Unrecovered::scope).distinct().toList()),
-                        since));
+        return Optional.of(judged.unrecovered())
+                .filter(dead -> !dead.isEmpty())
+                .map(dead -> neverAgain(Counted.first(MAX_NAMES, dead)));
     }
 
-    private static Finding neverAgain(String scope, long since) {
-        return new Finding(scope + " never succeeded again", since, MetricKind.ANSWERED, "<= 100%");
+    private static Finding neverAgain(String scope) {
+        return new Finding(scope + " never succeeded again", MetricKind.ANSWERED, "<= 100%");
     }
 
     private Optional<Finding> missedPeriods() {
@@ -164,8 +163,7 @@ final class FinalState {
         if (last.missed() < MIN_MISSED_PERIODS || isAllowed(MetricKind.MISSED_PERIODS::equals, "")) {
             return Optional.empty();
         }
-        return Optional.of(new Finding(
-                "the job missed its last periods", last.periods().get(0).dueAt(), MetricKind.MISSED_PERIODS, ">= 0"));
+        return Optional.of(new Finding("the job missed its last periods", MetricKind.MISSED_PERIODS, ">= 0"));
     }
 
     private Optional<Finding> severalLeaders() {
@@ -182,7 +180,6 @@ final class FinalState {
                                         .map(NodeId::name)
                                         .toList()) + " were leaders from " + Durations.brief(overlap.from())
                                 + " to the end",
-                        overlap.from(),
                         kind,
                         ">= 0s"));
     }

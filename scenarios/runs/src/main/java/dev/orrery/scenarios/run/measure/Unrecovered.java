@@ -13,29 +13,26 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Some clients or keys that never succeeded again, although others did.
- *
- * @param scope a description, such as {@code key 8}
- * @param since the virtual nanoseconds from which they failed
- */
-public record Unrecovered(String scope, long since) {
+/** The search for the clients and keys that never succeeded again, although others did. */
+final class Unrecovered {
     /** The number of mean gaps between failures that may remain before the end of a run, if the failures continue. */
     private static final int MAX_GAPS = 10;
 
-    /** Returns those of a run, sorted by their scopes. */
-    static List<Unrecovered> in(PlayedRun played, MeasuredRequests requests) {
+    private Unrecovered() {}
+
+    /** Returns their descriptions in alphabetical order, such as {@code key 8}. */
+    static List<String> in(PlayedRun played, MeasuredRequests requests) {
         // Which of a client's concurrent requests fail is arbitrary, so its stand-ins count as the client itself.
         List<Request> byClient = requests.waiting().isEmpty()
                 ? List.of()
                 : requests.withoutLostRaces().stream()
                         .map(request -> request.by(played.faults().principal(request.client())))
                         .toList();
-        List<Unrecovered> named = named(played, byClient);
+        List<String> named = named(played, byClient);
         return named.isEmpty() ? rareKeys(played, requests.ledger().with(byClient)) : named;
     }
 
-    private static List<Unrecovered> named(PlayedRun played, List<Request> requests) {
+    private static List<String> named(PlayedRun played, List<Request> requests) {
         long timeout = played.scenario().workload().timeout();
         List<ScopedOutage> found = ScopedOutage.find(requests, played.history(), 0, timeout, played.endedAt());
         // A rare key may simply have had no request since the other keys recovered. A client's recovery says nothing
@@ -52,8 +49,9 @@ public record Unrecovered(String scope, long since) {
                 .sorted(Comparator.comparingInt(each -> -each.missed().size()))
                 .filter(each -> explained.addAll(
                         each.missed().stream().map(Request::index).toList()))
-                .map(each -> new Unrecovered(each.scope(), each.outage().from()))
-                .sorted(Comparator.comparing(Unrecovered::scope))
+                .map(ScopedOutage::scope)
+                .distinct()
+                .sorted()
                 .toList();
     }
 
@@ -61,7 +59,7 @@ public record Unrecovered(String scope, long since) {
      * Finds dead keys that each get too few requests to be named. They show in the second half of the time since the last fault started or
      * ended: clearly more requests fail than before the faults, they do so until the end, and their keys do not succeed again.
      */
-    private static List<Unrecovered> rareKeys(PlayedRun played, RequestLedger ledger) {
+    private static List<String> rareKeys(PlayedRun played, RequestLedger ledger) {
         List<ExecutedFault> faults = played.faults().effective();
         long end = played.endedAt();
         long timeout = played.scenario().workload().timeout();
@@ -82,6 +80,6 @@ public record Unrecovered(String scope, long since) {
         int keys = lastsUntilTheEnd
                 ? ScopedOutage.unjudgedKeys(ledger.all(), played.history(), from - timeout, timeout)
                 : 0;
-        return keys == 0 ? List.of() : List.of(new Unrecovered(Counted.of(keys, "key"), settledAt));
+        return keys == 0 ? List.of() : List.of(Counted.of(keys, "key"));
     }
 }
