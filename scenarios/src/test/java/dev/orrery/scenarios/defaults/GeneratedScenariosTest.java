@@ -108,7 +108,7 @@ final class GeneratedScenariosTest {
         if (generated.isTame()) {
             assertEquals(
                     Verdict.PASS,
-                    run.result().outcome().verdict(),
+                    run.result().amongSeeds(),
                     () -> run.result().checks().stream()
                             .filter(check -> check.verdict() != Verdict.PASS)
                             .map(check -> check.name() + ": " + check.brief())
@@ -207,7 +207,7 @@ final class GeneratedScenariosTest {
         RunResult result = run.result();
         assertEquals(
                 new Tally.Sums(
-                        result.outcome().verdict() == Verdict.PASS ? 1 : 0,
+                        result.amongSeeds() == Verdict.PASS ? 1 : 0,
                         0,
                         result.extent().events(),
                         result.extent().virtualNanos(),

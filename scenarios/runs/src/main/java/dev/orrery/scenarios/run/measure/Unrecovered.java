@@ -73,7 +73,9 @@ final class Unrecovered {
         }
         RequestLedger last = ledger.between(from, end);
         List<Request> missed = last.only(Request::missed).due();
-        boolean lastsUntilTheEnd = missed.size() >= FaultImpact.MIN_REQUESTS
+        // Without any success, the outage is total.
+        boolean lastsUntilTheEnd = last.counts().ok() > 0
+                && missed.size() >= FaultImpact.MIN_REQUESTS
                 && end - missed.get(missed.size() - 1).endedAt() <= MAX_GAPS * (end - from) / missed.size()
                 && FaultImpact.missesClearlyMore(
                         last.counts(), ledger.between(0, faults.get(0).at()).counts());
