@@ -89,6 +89,14 @@ final class DecidingVerdictTest {
     }
 
     @Test
+    void keysThatTheWorkloadRetiresDuringAFaultAreNotDead() throws IOException {
+        Path scenario = Files.writeString(
+                out.resolve("retired.yaml"),
+                "{name: retired, system: raft-kv, workload: long-fork, duration: 8s, faults: [{clog: {}, for: 2s, at: 4s}]}");
+        assertEquals(0, orrery("run", scenario, "--seed", "1").exitCode());
+    }
+
+    @Test
     void rareKeysThatRecoverPass() {
         assertEquals(
                 0,

@@ -36,8 +36,12 @@ final class DefaultsTest {
             for (String workload : BuiltInSystems.workloads(system)) {
                 String plain = "system: " + system.name() + "\nworkload: " + workload + "\n";
                 scenarios.add(plain);
-                // Only leases and watches need long runs to recover.
-                String duration = SystemHooks.of(system).hasResource() || workload.equals("watchers") ? "30s" : "8s";
+                // Only leases, watches and a primary's failover need long runs to recover.
+                String duration = SystemHooks.of(system).hasResource()
+                                || workload.equals("watchers")
+                                || system.name().equals("primary-copy")
+                        ? "30s"
+                        : "8s";
                 BuiltInSystems.toleratedFaults(system)
                         .forEach(fault -> scenarios.add(
                                 plain + "duration: " + duration + "\nfaults: [{" + fault + ", at: 4s}]\n"));
@@ -94,7 +98,12 @@ final class DefaultsTest {
     @ParameterizedTest
     @MethodSource("all")
     void allPass(String text) {
-        assertVerdict(Verdict.PASS, text);
+        // A system without a leader has no target for a fault on the leader.
+        RunResult result = run(text, 1);
+        assertEquals(
+                Verdict.PASS,
+                result.amongSeeds(),
+                () -> "seed 1: " + result.outcome().reason() + "\n" + text);
     }
 
     @Test

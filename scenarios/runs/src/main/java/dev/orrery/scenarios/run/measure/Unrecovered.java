@@ -44,6 +44,8 @@ final class Unrecovered {
         // Larger outages may explain all failures of a smaller one, as when a healthy client asks only for dead keys.
         Set<Integer> explained = new TreeSet<>();
         return found.stream()
+                // Some workloads retire their keys, so a short burst of failures shows nothing.
+                .filter(each -> each.lastMissAt() - each.missed().get(0).sentAt() > timeout)
                 .filter(each -> each.lastsUntil(played.endedAt())
                         && each.lastMissAt() - recoveredAt.getOrDefault(each.isOfClient(), 0L) > timeout)
                 .sorted(Comparator.comparingInt(each -> -each.missed().size()))
