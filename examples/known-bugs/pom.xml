@@ -228,6 +228,12 @@
           <artifactId>snappy-java</artifactId>
           <version>1.1.10.5</version>
         </dependency>
+        <!-- ZooKeeper 3.9.4 would bring SLF4J 2, which ignores this binding. The role "leader" comes from the log. -->
+        <dependency>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+          <version>1.7.36</version>
+        </dependency>
         <dependency>
           <groupId>org.slf4j</groupId>
           <artifactId>slf4j-simple</artifactId>

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.advise;
 
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
@@ -40,7 +41,8 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
                 SettingWarnings.timedOutJob(measured.requests().ledger()).ifPresent(warnings::add);
             }
         }
-        if (judged.outcome().verdict() == Verdict.PASS) {
+        SystemSpec system = played.scenario().system();
+        if (judged.outcome().verdict() == Verdict.PASS && (system.isNative() || system.hasServices())) {
             crashes(played).ifPresent(warnings::add);
         }
         return new Advice(warnings, programNotice(judged));
@@ -61,10 +63,8 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
                         .filter(exit -> exit.status() != 0 && !exit.isByDesign())
                         .findFirst()
                         .map(exit -> exit.node() + " crashed after a fault: to fail on that, give it 'restart: no'")
-                : new ExitReasons(exits)
-                        .crashes()
-                        .filter(any -> played.scenario().system().isNative())
-                        .map(all -> "a program crashed after a fault: " + all);
+                : new ExitReasons(exits).crashes().map(all -> "a program crashed after a fault: " + all);
+
         return crashes.map(text -> FaultWarning.ofSetting("crashes", text));
     }
 

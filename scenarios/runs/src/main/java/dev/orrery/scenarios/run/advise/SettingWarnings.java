@@ -171,6 +171,7 @@ final class SettingWarnings {
 
     private static Optional<FaultWarning> hiddenMetric(Threshold limit, PlayedRun played) {
         return Optional.of(limit.metric())
+                .filter(metric -> OwnMetrics.existIn(played.scenario().system().provider()))
                 .filter(metric -> metric.kind().isLatency() && metric.name().matches(OwnMetrics.NAME))
                 .flatMap(new OwnMetrics(played.system().metrics(), played.endedAt())::value)
                 .map(
