@@ -115,10 +115,10 @@ final class ProductsTest {
         });
     }
 
-    /** Returns the test of a bug with the version that fixes it; empty if there is none. */
+    /** Returns the test of a bug with the version that fixes it; empty if there is none, or if the test cannot confirm the fix. */
     private static List<Product> fixed(Product bug) throws IOException {
         String version = row(bug).get(0);
-        return version.equals("none") ? List.of() : List.of(bug.with(version));
+        return List.of("none", "not confirmed").contains(version) ? List.of() : List.of(bug.with(version));
     }
 
     /** Returns the fixed version, the seed and the description in a bug's row on the page. */
