@@ -214,7 +214,8 @@ final class ForeignHistoriesTest {
             out.write(WRITES.getBytes(StandardCharsets.UTF_8));
         }
 
-        assertEquals(0, orrery("check", path.toString()).exitCode());
+        // Writes alone give no check anything to examine. An unreadable file would exit with 2.
+        assertEquals(3, orrery("check", path.toString()).exitCode());
     }
 
     @Test
