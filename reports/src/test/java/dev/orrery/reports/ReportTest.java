@@ -97,8 +97,8 @@ final class ReportTest {
 
         String page = page();
 
-        assertContains(page, "Passed 4 checks, unavailable for up to 10.1s.");
-        assertContains(page, " starting at 10s.");
+        assertContains(page, "Passed 4 checks, unavailable 10.1s.");
+        assertContains(page, ">7ms after n4 became leader</td>");
         assertContains(page, "unavailable from 10s to 20.1s. It ended 7ms after n4 became leader");
     }
 
@@ -124,7 +124,7 @@ final class ReportTest {
         assertContains(page, "<p>n3 and n4 both lead term 3</p>");
         assertContains(page, ">orrery shrink raft-leader-isolated --seed 0x2A</pre>");
         assertContains(page, ">orrery explain raft-leader-isolated --seed 0x2A</pre>");
-        assertContains(page, "at 15.25s, event 4,812");
+        assertContains(page, "at 15.3s, event 4,812");
         assertContains(page, "✗ election-safety violated at 15.250s");
     }
 

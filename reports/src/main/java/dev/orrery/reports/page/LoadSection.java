@@ -2,7 +2,6 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.figure.PlotFigure;
 import dev.orrery.reports.plot.Plot;
-import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.HistoryPlots;
 import dev.orrery.reports.series.RunPlots;
 import dev.orrery.reports.text.Format;
@@ -63,7 +62,10 @@ final class LoadSection {
             percentiles(page, result.latency());
             page.close().line();
         }
-        zones(page, run, plots);
+        Plot byZone = plots.byZone();
+        if (byZone.hasData()) {
+            Section.chart(page, byZone);
+        }
         RunPlots.attempts(result).ifPresent(plot -> {
             frame.folded("retries", "Retries");
             frame.chart(plot);
@@ -84,20 +86,6 @@ final class LoadSection {
                                 : Format.duration(operation.completedAt() - operation.invokedAt()))
                 .text("Reason", operation -> operation.error() == null ? "" : operation.error())
                 .write(page);
-    }
-
-    /** Writes what the clients of each zone experienced. */
-    private static void zones(Markup page, SavedRun run, HistoryPlots plots) {
-        Table zones = RunWording.zones(run.result());
-        if (zones.rows().isEmpty()) {
-            return;
-        }
-        page.element("h3", zones.title()).line();
-        Section.numbers(zones.columns(), zones.rows()).write(page);
-        Plot byZone = plots.byZone();
-        if (byZone.hasData()) {
-            Section.chart(page, byZone);
-        }
     }
 
     private static void percentiles(Markup page, List<LatencyFigures> rows) {

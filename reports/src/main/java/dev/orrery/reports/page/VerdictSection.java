@@ -1,7 +1,6 @@
 package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Format;
-import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.invocation.Reproduction;
@@ -90,17 +89,12 @@ final class VerdictSection {
         }
     }
 
-    /** Writes the value and the limit of each threshold that was not met, or that has a caveat. */
+    /** Writes the value and the limit of each threshold that was not met. */
     private static void thresholds(PageFrame page, RunResult result) {
-        for (RunResult.Threshold threshold : result.thresholds()) {
-            String measured = threshold.name() + ": " + RunWording.measured(result, threshold);
-            if (threshold.verdict() != Verdict.PASS) {
-                page.check(threshold.verdict(), measured);
-            } else {
-                RunCaveats.ofThreshold(threshold.name(), result.requests().counts())
-                        .ifPresent(caveat -> page.paragraph(measured + ", but " + caveat + "."));
-            }
-        }
+        result.thresholds().stream()
+                .filter(threshold -> threshold.verdict() != Verdict.PASS)
+                .forEach(threshold -> page.check(
+                        threshold.verdict(), threshold.name() + ": " + RunWording.measured(result, threshold)));
     }
 
     private static void caveats(PageFrame page, RunResult result) {

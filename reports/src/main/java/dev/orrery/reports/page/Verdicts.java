@@ -34,6 +34,6 @@ public final class Verdicts {
         if (!result.outcome().expect().equals("pass")) {
             return result.outcome().expect() + " failed, as the scenario expects.";
         }
-        return "Passed " + RunWording.passedChecks(result.countedChecks()) + RunWording.longestOutage(result) + ".";
+        return "Passed " + RunWording.passed(result) + ".";
     }
 }

@@ -27,12 +27,8 @@ public final class BackendTable {
         table.column("requests", server -> Format.count(server.requests()));
         table.column("failed", server -> Format.count(server.failures()));
         table.column("unfinished", server -> Format.count(server.unfinished()));
-        if (!busy.isEmpty()) {
-            table.column("busy", server -> busy.getOrDefault(server.name(), NONE));
-        }
-        if (hitRate(capacity.backends()).isPresent()) {
-            table.column("hit rate", server -> hitRate(List.of(server)).orElse(NONE));
-        }
+        table.columnIfAny("busy", server -> Optional.ofNullable(busy.get(server.name())));
+        table.columnIfAny("hit-rate", server -> hitRate(List.of(server)));
         table.column("mean", server -> latency(server, server.meanNanos(), Long.MAX_VALUE));
         table.column("p50", server -> latency(server, server.p50Nanos(), server.p50Nanos()));
         table.column("p99", server -> latency(server, server.p99Nanos(), server.p99Nanos()));

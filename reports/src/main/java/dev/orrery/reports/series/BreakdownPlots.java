@@ -6,7 +6,7 @@ import dev.orrery.reports.plot.Hue;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.wording.ImpactReport;
-import dev.orrery.reports.wording.ImpactRow;
+import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.LatencyBreakdown;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.WaitShare;
@@ -14,6 +14,7 @@ import dev.orrery.sim.latency.Wait;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
@@ -53,19 +54,16 @@ public final class BreakdownPlots {
 
     /** Returns a stacked bar for each row of the run's table that had failed or slow requests; empty if their waits are unknown. */
     public static Optional<Plot> waits(RunResult result) {
-        List<ImpactRow> bars = new ImpactReport(result, ImpactReport.Size.PAGE)
-                .harmed().stream()
-                        .filter(row -> WaitShare.total(row.waits()) > 0)
-                        .toList();
+        Map<ImpactPeriod, List<WaitShare>> waits = new ImpactReport(result, ImpactReport.PAGE_ROWS).waits();
+        List<List<WaitShare>> bars = List.copyOf(waits.values());
         List<BarPlot.Group> kinds = new ArrayList<>();
         Iterator<Hue> hues = List.of(Hue.values()).iterator();
         for (Wait.Kind kind : Wait.Kind.values()) {
             Hue hue = hues.next();
-            ToDoubleFunction<ImpactRow> percent = row -> 100.0
-                    * WaitShare.total(row.waits().stream()
-                            .filter(wait -> wait.kind() == kind)
-                            .toList())
-                    / WaitShare.total(row.waits());
+            ToDoubleFunction<List<WaitShare>> percent = row -> 100.0
+                    * WaitShare.total(
+                            row.stream().filter(wait -> wait.kind() == kind).toList())
+                    / WaitShare.total(row);
             if (bars.stream().anyMatch(row -> percent.applyAsDouble(row) > 0)) {
                 kinds.add(BarPlot.Group.of(kind.label(), bars, percent).coloured(hue));
             }
@@ -76,7 +74,7 @@ public final class BreakdownPlots {
                                 "waits",
                                 "Where failed and slow requests waited",
                                 Axis.percent("share of their waits (%)"),
-                                bars.stream().map(ImpactRow::name).toList(),
+                                waits.keySet().stream().map(ImpactPeriod::span).toList(),
                                 kinds)
                         .stacked());
     }

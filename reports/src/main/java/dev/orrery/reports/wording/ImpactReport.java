@@ -1,21 +1,18 @@
 package dev.orrery.reports.wording;
 
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.result.Harm;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
-import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.WaitShare;
 import dev.orrery.scenarios.result.ZoneOutages;
-import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Fact;
-import dev.orrery.sim.collection.Spans;
-import dev.orrery.sim.request.Outages;
-import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,265 +20,166 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The content of a run's summary for the terminal and the HTML report: its periods, where their requests waited, and the recorded facts. */
+/** The tables of what a run's clients experienced, for the terminal and the HTML report. */
 public final class ImpactReport {
-    /** The percentage below which a part of the latency is not named. */
+    /** The maximum number of periods with faults in the HTML report. */
+    public static final int PAGE_ROWS = 16;
+
+    /** The percentage of a period's waits below which a place is not listed. */
     private static final int MIN_PERCENT = 5;
+
+    private static final Comparator<ImpactPeriod> BY_HARM = Comparator.comparingLong(ImpactPeriod::missed)
+            .thenComparingLong(period -> Optional.ofNullable(period.unavailable())
+                    .map(Measured::nanos)
+                    .orElse(0L))
+            .thenComparingLong(ImpactPeriod::slow)
+            .thenComparing(ImpactPeriod::effective)
+            .reversed();
 
     private final RunResult result;
     private final ImpactTable impact;
-    private final Size size;
-    private final List<ImpactRow> rows;
-    private final List<ImpactRow> harmed;
 
-    /** The maximum numbers of rows, of rows whose waits are described, of facts and of outages. */
-    public enum Size {
-        /** The default in a terminal. */
-        BRIEF(8, 3, 6, 3),
-        /** The HTML report. */
-        PAGE(16, 16, 20, 10),
-        /** The terminal with {@code -v}. */
-        ALL(Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    /** The periods that have their own rows, in the order of time. */
+    private final List<ImpactPeriod> shown;
 
-        private final int rows;
-        private final int waits;
-        private final int facts;
-        private final int outages;
+    private final List<ImpactPeriod> others;
 
-        Size(int rows, int waits, int facts, int outages) {
-            this.rows = rows;
-            this.waits = waits;
-            this.facts = facts;
-            this.outages = outages;
-        }
-    }
-
-    /** Arranges the measurements of a run. */
-    public ImpactReport(RunResult result, Size size) {
+    /** Arranges a run's periods in at most a number of rows with faults. The periods with the least harm share the last row. */
+    public ImpactReport(RunResult result, int maxRows) {
         this.result = result;
-        this.size = size;
         impact = result.impact();
-        rows = ImpactRow.fold(impact.periods(), size.rows);
-        harmed = findHarmed();
-    }
-
-    /** Returns the periods; empty if the run had no fault. The rows of zones and operations are indented. */
-    public Optional<Table> table() {
-        if (rows.size() < 2) {
-            return Optional.empty();
-        }
-        List<Map<String, String>> cells = new ArrayList<>();
-        for (ImpactRow row : rows) {
-            cells.add(cells(row));
-            ImpactPeriod period = row.periods().get(0);
-            (row.periods().size() == 1 ? period.parts() : Map.<String, RequestCounts>of()).forEach((part, counts) -> {
-                cells.add(counts("  " + part, counts));
-                cells.get(cells.size() - 1)
-                        .put("outage", text(period.zoneOutages().get(part)));
-            });
-        }
-        List<String> columns = List.copyOf(cells.get(0).keySet());
-        return Optional.of(new Table(
-                "impact",
-                "Requests by period",
-                columns,
-                cells.stream()
-                        .map(row -> columns.stream()
-                                .map(column -> row.getOrDefault(column, ""))
-                                .toList())
-                        .toList()));
-    }
-
-    private Map<String, String> cells(ImpactRow row) {
-        Map<String, String> cells = counts(row.title(), row.requests());
-        if (row.periods().stream().noneMatch(ImpactPeriod::effective)) {
-            cells.put("requests", "no effect");
-        }
-        List<Harm> harms = row.requests().missed() + row.slow() == 0 ? List.of() : row.harms();
-        if (impact.periods().stream().anyMatch(period -> period.harm() != null)) {
-            cells.put("slow", row.slow() == 0 ? "-" : Format.count(row.slow()));
-            cells.put(
-                    "first",
-                    harms.stream()
-                            .map(Harm::first)
-                            .min(Long::compare)
-                            .map(Durations::brief)
-                            .orElse("-"));
-            cells.put(
-                    "last",
-                    harms.stream()
-                            .map(Harm::last)
-                            .max(Long::compare)
-                            .map(Durations::brief)
-                            .orElse("-"));
-        }
-        // Standbys of a leader election are meant to wait, and a job sends nothing between its periods.
-        if (result.lock() == null) {
-            cells.put(impact.heading("p99"), text(row.longest(ImpactPeriod::p99)));
-        }
-        cells.put("outage", text(row.longest(ImpactPeriod::outage)));
-
-        return cells;
-    }
-
-    private static Map<String, String> counts(String title, RequestCounts counts) {
-        Map<String, String> cells = new LinkedHashMap<>();
-        cells.put("period", title);
-        cells.put("requests", Format.count(counts.due()));
-        cells.put("not ok", counts.missed() == 0 ? "-" : Format.count(counts.missed()));
-        return cells;
-    }
-
-    private static String text(@Nullable Measured time) {
-        return time == null || time.nanos() == 0 ? "-" : time.text();
-    }
-
-    /** Returns the lines that define the columns of the table, as far as its rows need them. */
-    public List<String> legend() {
-        List<String> lines = new ArrayList<>();
-        if (rows.stream()
-                .anyMatch(row -> !row.harms().isEmpty() && row.requests().missed() + row.slow() > 0)) {
-            // A contender for a lock is meant to wait once it has asked.
-            lines.add("not ok: no success in time. slow: waited " + Durations.brief(impact.slowFrom()) + " or more"
-                    + (impact.operation().equals(LatencyFigures.ALL) ? "" : " before it asked for the lock")
-                    + ". first, last: when such a request was due");
-        }
-        if (impact.periods().stream().anyMatch(ImpactReport::reachesBeyond)) {
-            lines.add(
-                    "an outage counts where it started. A request counts where it was due, or under a fault that started early in its wait");
-        }
-        if (rows.size() < impact.periods().size()) {
-            lines.add("a row of several periods has their worst p99 and outage");
-        }
-        return lines;
-    }
-
-    /** Returns whether a period shows an outage that is clearly longer than itself, or requests from clearly before it. */
-    private static boolean reachesBeyond(ImpactPeriod period) {
-        Long until = period.countedUntil();
-        return (period.harm() != null && period.harm().first() < period.from() - Outages.MIN_NANOS)
-                || (period.outage() != null
-                        && until != null
-                        && until >= 0
-                        && period.outage().nanos() > until - period.from() + Outages.MIN_NANOS);
-    }
-
-    /** Returns whether any periods are folded, or any waits, facts or outages of faults are omitted for their number. */
-    public boolean isCutShort() {
-        return rows.size() < impact.periods().size()
-                || harmed.size() > size.waits
-                || facts().size() > size.facts
-                || otherOutages().isPresent();
-    }
-
-    /** Returns the rows with the most harm, in the order of the table. */
-    public List<ImpactRow> harmed() {
-        if (harmed.size() <= size.waits) {
-            return harmed;
-        }
-        List<ImpactRow> most =
-                harmed.stream().sorted(ImpactRow.BY_HARM).limit(size.waits).toList();
-        return harmed.stream().filter(most::contains).toList();
-    }
-
-    /** In a brief summary, joins the rows whose faults and main waits are alike. A few slow requests without a fault are the usual startup. */
-    private List<ImpactRow> findHarmed() {
-        Map<Object, List<ImpactRow>> alike = new LinkedHashMap<>();
-        for (ImpactRow row : rows) {
-            boolean isStartup = row.periods().get(0).faults().isEmpty()
-                    && row.requests().missed() == 0
-                    && row.longest(ImpactPeriod::outage) == null
-                    && 100 * row.slow() < MIN_PERCENT * row.requests().due();
-            if (!row.harms().isEmpty() && (size == Size.ALL || !isStartup)) {
-                Object main =
-                        row.waits().stream().findFirst().map(wait -> List.of(wait.kind(), wait.role(), wait.timer()));
-                Object key = size != Size.BRIEF || row.periods().size() > 1
-                        ? row
-                        : List.of(row.periods().get(0).kindLabel(), main);
-                alike.computeIfAbsent(key, first -> new ArrayList<>()).add(row);
-            }
-        }
-        return alike.values().stream().map(ImpactRow::joining).toList();
-    }
-
-    /** Returns lines that say where the failed and slow requests of a row waited; none if that is unknown. */
-    public List<String> waits(ImpactRow row) {
-        List<String> clients =
-                row.harms().stream().anyMatch(harm -> harm.clients().isEmpty())
-                        ? List.of()
-                        : row.harms().stream()
-                                .flatMap(harm -> harm.clients().stream())
-                                .distinct()
-                                .sorted()
-                                .toList();
-        List<String> kinds = new ArrayList<>(List.of("failed", "slow"));
-        kinds.removeIf(
-                kind -> (kind.equals("slow") ? row.slow() : row.requests().missed()) == 0);
-        String subject = (kinds.isEmpty() ? "requests in the outage" : Counted.listed(kinds) + " requests")
-                + (clients.isEmpty() ? "" : ", all from " + Counted.some(clients) + ",");
-        List<String> lines = new ArrayList<>();
-        WaitShare.describe(row.waits())
-                .forEach(place -> lines.add((lines.isEmpty() ? subject + " waited " : "and ") + place));
-        Map<String, Long> parts = row.slowParts();
-        long total = parts.values().stream().mapToLong(Long::longValue).sum();
-        if (total > 0) {
-            lines.add(parts.entrySet().stream()
-                    .filter(part -> 100.0 * part.getValue() / total >= MIN_PERCENT)
-                    .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                    .map(part -> Math.round(100.0 * part.getValue() / total) + "% " + part.getKey())
-                    .collect(Collectors.joining(", ", "the latency of the slow successes was ", "")));
-        }
-        return lines;
-    }
-
-    /** Returns the facts of the rows with the most harm in the order of time, or else the facts since the first fault. */
-    public List<String> facts() {
-        long firstFault =
-                rows.size() < 2 ? Long.MAX_VALUE : impact.periods().get(1).from();
-        Spans<Fact> recorded = new Spans<>(impact.facts(), Fact::from, Fact::until);
-        List<Fact> facts = size == Size.ALL || harmed.isEmpty()
-                ? impact.facts().stream()
-                        .filter(fact -> size == Size.ALL || fact.from() >= firstFault)
-                        .toList()
-                : harmed().stream()
-                        .flatMap(row -> row.periods().stream().map(period -> ImpactRow.of(List.of(period))))
-                        .sorted(ImpactRow.BY_HARM)
-                        .flatMap(row -> row.periods().get(0).duringHarm(recorded).stream())
-                        .distinct()
-                        .toList();
-        return Stream.concat(
-                        facts.stream()
-                                .limit(size.facts)
-                                .sorted(Comparator.comparingLong(Fact::from))
-                                .map(Fact::text),
-                        Stream.of("and " + Format.count(facts.size() - size.facts, "more fact"))
-                                .filter(more -> facts.size() > size.facts))
+        List<ImpactPeriod> faulty =
+                impact.periods().stream().skip(1).sorted(BY_HARM).toList();
+        int own = faulty.size() > maxRows ? maxRows - 1 : faulty.size();
+        others = faulty.subList(own, faulty.size());
+        shown = Stream.concat(
+                        impact.periods().stream()
+                                .limit(1)
+                                .filter(period ->
+                                        faulty.isEmpty() || period.requests().due() > 0),
+                        faulty.stream().limit(own).sorted(Comparator.comparingLong(ImpactPeriod::from)))
                 .toList();
     }
 
-    /** Returns the longest outages, in the order of time. */
+    /** Returns the main table, whose columns are metrics that a threshold can limit. A column without a value is omitted. */
+    public Table periods(boolean isDetailed) {
+        List<ImpactRow> rows = rows(isDetailed);
+        TableBuilder<ImpactRow> table = new TableBuilder<>(rows)
+                .column("period", ImpactRow::title)
+                .column(
+                        "requests",
+                        row -> row.instead().isEmpty()
+                                ? Format.count(row.requests().due())
+                                : row.instead())
+                .columnIfAny(
+                        "answered",
+                        row -> MetricKind.ANSWERED.of(row.requests()).map(MetricKind.Unit.PERCENT::rounded));
+        // Standbys of a leader election are meant to wait, and a job sends nothing between its periods.
+        if (result.lock() == null) {
+            if (impact.periods().size() == 1) {
+                table.columnIfAny(impact.heading("p50"), row -> text(row.p50()));
+            }
+            table.columnIfAny(impact.heading("p99"), row -> text(row.p99()));
+        }
+        table.columnIfAny("unavailable", row -> text(row.unavailable()));
+        table.columnIfAny("hit-rate", row -> Optional.ofNullable(row.period()).map(ImpactPeriod::hitRate));
+        shown.stream()
+                .flatMap(period -> period.successions().keySet().stream())
+                .distinct()
+                .forEach(role -> table.columnIfAny(
+                        "new " + role + " after",
+                        row -> Optional.ofNullable(row.period())
+                                .flatMap(period -> text(period.successions().get(role)))));
+        return table.build("impact", "Requests by period");
+    }
+
+    private List<ImpactRow> rows(boolean isDetailed) {
+        int width = shown.stream()
+                .filter(period -> !period.faults().isEmpty())
+                .mapToInt(period -> period.span().length())
+                .max()
+                .orElse(0);
+        List<ImpactRow> rows = new ArrayList<>();
+        for (ImpactPeriod period : shown) {
+            rows.add(ImpactRow.of(period, width, result));
+            if (isDetailed) {
+                period.parts()
+                        .forEach((part, counts) -> rows.add(ImpactRow.ofCounts(
+                                "  " + part, counts, period.zoneOutages().get(part))));
+            }
+        }
+        if (!others.isEmpty()) {
+            rows.add(ImpactRow.ofOthers(others));
+        }
+        if (result.zones().size() > 1) {
+            result.zones().forEach(zone -> rows.add(ImpactRow.of(zone, result)));
+        }
+        return rows;
+    }
+
+    private static Optional<String> text(@Nullable Measured time) {
+        return Optional.ofNullable(time).map(Measured::text);
+    }
+
+    /** Returns the outages of all clients and of single zones, in the order of time. */
     public List<Outage> outages() {
         return ZoneOutages.andOverall(result).stream()
-                .sorted(Comparator.comparingLong(Outage::length).reversed())
-                .limit(size.outages)
                 .sorted(Comparator.comparingLong(Outage::from))
                 .toList();
     }
 
-    /** Returns the length of an outage, and when and for whom it happened. */
-    public String describe(Outage outage) {
-        return impact.outage(outage.length()).text() + " starting at " + Durations.brief(outage.from())
-                + (outage.to() == result.extent().virtualNanos() ? " and lasting until the end" : "")
-                + (outage.isTotal() ? "" : " for " + outage.scope());
+    /** Returns the table of the {@link #outages}. */
+    public Table outageTable() {
+        return new TableBuilder<>(outages())
+                .column("outage from", outage -> Durations.brief(outage.from()))
+                .column("unavailable", outage -> impact.outage(outage.length()).text())
+                .columnIfAny("for", outage -> Optional.of(outage.scope()).filter(scope -> !scope.isEmpty()))
+                .columnIfAny("ended", outage -> Optional.of(outage.end()).filter(end -> !end.isEmpty()))
+                .build("outages", "Outages");
     }
 
-    /** Counts the outages that are not listed; empty if all are. */
-    public Optional<String> otherOutages() {
-        int others = ZoneOutages.andOverall(result).size() - size.outages;
-        return others > 0 ? Optional.of("and " + Format.count(others, "shorter outage")) : Optional.empty();
+    /** Returns, by period, where the failed and slow requests waited. The largest share is first. */
+    public Map<ImpactPeriod, List<WaitShare>> waits() {
+        Map<ImpactPeriod, List<WaitShare>> waits = new LinkedHashMap<>();
+        for (ImpactPeriod period : shown) {
+            Harm harm = period.harm();
+            if (harm != null && WaitShare.total(harm.waits()) > 0) {
+                waits.put(period, harm.waits());
+            }
+        }
+        return waits;
+    }
+
+    /** Returns the table of the {@link #waits}. */
+    public Table waitTable() {
+        List<List<String>> rows = new ArrayList<>();
+        waits().forEach((period, shares) -> {
+            long total = WaitShare.total(shares);
+            shares.stream()
+                    .filter(share -> 100 * share.weight() >= MIN_PERCENT * total)
+                    .forEach(share -> rows.add(List.of(
+                            period.span(),
+                            share.kind().label(),
+                            share.node() + (share.role().isEmpty() ? "" : " (" + share.role() + ")"),
+                            share.timer(),
+                            Math.round(100.0 * share.weight() / total) + "%")));
+        });
+        return new Table(
+                "waits",
+                "Where failed and slow requests waited",
+                List.of("waits in", "place", "node", "ended by timer", "share"),
+                rows);
+    }
+
+    /** Returns the table of what the system recorded. */
+    public Table factTable() {
+        return new TableBuilder<>(impact.facts())
+                .column("recorded", Fact::what)
+                .column("from", fact -> Durations.brief(fact.from()))
+                .column("until", fact -> fact.until() == Long.MAX_VALUE ? "end" : Durations.brief(fact.until()))
+                .build("facts", "Recorded facts");
     }
 }

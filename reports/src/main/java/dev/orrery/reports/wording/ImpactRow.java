@@ -1,131 +1,82 @@
 package dev.orrery.reports.wording;
 
-import dev.orrery.scenarios.result.Harm;
+import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.result.ImpactPeriod;
+import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
-import dev.orrery.scenarios.result.WaitShare;
-import dev.orrery.sim.check.Counted;
+import dev.orrery.scenarios.result.RequestFigures;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.sim.request.RequestCounts;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row of a run's table: one period, or several that are folded.
+ * A row of a run's main table.
  *
- * @param name its time, or the number of its periods, such as {@code 5s..9s} or {@code kill (12 periods)}
- * @param title its name with its faults
+ * @param instead the reason why the row has no requests, such as {@code no effect}; empty if there is none
+ * @param period the period with its further values; null unless the row is one period
  */
-public record ImpactRow(String name, String title, List<ImpactPeriod> periods) {
-    private static final int MAX_NAMES = 4;
+record ImpactRow(
+        String title,
+        String instead,
+        RequestCounts requests,
+        @Nullable Measured p50,
+        @Nullable Measured p99,
+        @Nullable Measured unavailable,
+        @Nullable ImpactPeriod period) {
 
-    /** The descending order by failed requests, then by outage, and then by slow requests. */
-    static final Comparator<ImpactRow> BY_HARM = Comparator.comparingLong(
-                    (ImpactRow row) -> row.requests().missed())
-            .thenComparingLong(
-                    row -> Objects.requireNonNullElse(row.longest(ImpactPeriod::outage), new Measured(0, false))
-                            .nanos())
-            .thenComparingLong(ImpactRow::slow)
-            .reversed();
-
-    /**
-     * Returns the time without a fault, and at most a number of other rows. If there are more periods, those with the same kinds of
-     * fault are folded, and then those with the least harm.
-     */
-    static List<ImpactRow> fold(List<ImpactPeriod> periods, int max) {
-        List<ImpactRow> rows =
-                periods.stream().skip(1).map(period -> of(List.of(period))).toList();
-        if (rows.size() > max) {
-            rows = periods.stream()
-                    .skip(1)
-                    .collect(Collectors.groupingBy(
-                            period -> List.of(period.kindLabel(), period.effective()),
-                            LinkedHashMap::new,
-                            Collectors.toList()))
-                    .values()
-                    .stream()
-                    .map(ImpactRow::of)
-                    .toList();
-        }
-        List<ImpactRow> rest = rows.stream()
-                .sorted(BY_HARM)
-                .skip(rows.size() > max ? max - 1 : max)
-                .toList();
-        List<ImpactRow> shown = new ArrayList<>(periods.isEmpty() ? List.of() : List.of(of(periods.subList(0, 1))));
-        rows.stream().filter(row -> !rest.contains(row)).forEach(shown::add);
-        if (!rest.isEmpty()) {
-            List<ImpactPeriod> others =
-                    rest.stream().flatMap(row -> row.periods.stream()).toList();
-            shown.add(new ImpactRow("the others", others.size() + " other periods", others));
-        }
-        return shown;
+    /** Returns the row of a period, whose time is padded to a width. */
+    static ImpactRow of(ImpactPeriod period, int width, RunResult result) {
+        boolean isWarmUp = period.requests().due() == 0
+                && period.from() < result.requests().from();
+        return new ImpactRow(
+                period.faults().isEmpty()
+                        ? period.label()
+                        : TextLayout.padded(period.span(), width) + "  " + period.label(),
+                !period.effective() ? "no effect" : isWarmUp ? "warm-up" : "",
+                period.requests(),
+                latency(result, result.requests(), LatencyFigures::p50),
+                period.p99(),
+                period.unavailable(),
+                period);
     }
 
-    static ImpactRow of(List<ImpactPeriod> same) {
-        ImpactPeriod first = same.get(0);
-        if (same.size() == 1) {
-            return new ImpactRow(
-                    first.span(), first.span() + (first.faults().isEmpty() ? "" : " " + first.label()), same);
-        }
-        String name = first.kindLabel() + " (" + same.size() + " periods)";
-        return new ImpactRow(name, name, same);
+    /** Returns one row for several periods. Their percentiles cannot be combined. */
+    static ImpactRow ofOthers(List<ImpactPeriod> periods) {
+        return ofCounts(
+                Format.count(periods.size(), "other period"),
+                periods.stream().map(ImpactPeriod::requests).reduce(RequestCounts.NONE, RequestCounts::plus),
+                periods.stream()
+                        .flatMap(period -> Stream.ofNullable(period.unavailable()))
+                        .max(Comparator.comparingLong(Measured::nanos))
+                        .orElse(null));
     }
 
-    /** Returns one row for several, named by their times. */
-    static ImpactRow joining(List<ImpactRow> rows) {
-        String names =
-                Counted.first(MAX_NAMES, rows.stream().map(ImpactRow::name).toList());
-        return rows.size() == 1
-                ? rows.get(0)
-                : new ImpactRow(
-                        names,
-                        names,
-                        rows.stream().flatMap(row -> row.periods.stream()).toList());
+    static ImpactRow ofCounts(String title, RequestCounts requests, @Nullable Measured unavailable) {
+        return new ImpactRow(title, "", requests, null, null, unavailable, null);
     }
 
-    /** Returns the requests of all its periods. */
-    public RequestCounts requests() {
-        return periods.stream().map(ImpactPeriod::requests).reduce(RequestCounts.NONE, RequestCounts::plus);
+    /** Returns the row of a zone's clients during the whole run. */
+    static ImpactRow of(ZoneFigures zone, RunResult result) {
+        return new ImpactRow(
+                "whole run in zone " + zone.zone(),
+                "",
+                zone.requests().counts(),
+                latency(result, zone.requests(), LatencyFigures::p50),
+                latency(result, zone.requests(), LatencyFigures::p99),
+                zone.longestOutage() == 0 ? null : result.impact().outage(zone.longestOutage()),
+                null);
     }
 
-    long slow() {
-        return periods.stream().mapToLong(ImpactPeriod::slow).sum();
-    }
-
-    /** Returns the longest of a duration among its periods; null if none has it. */
-    @Nullable
-    Measured longest(Function<ImpactPeriod, @Nullable Measured> duration) {
-        return periods.stream()
-                .flatMap(period -> Stream.ofNullable(duration.apply(period)))
-                .max(Comparator.comparingLong(Measured::nanos))
+    private static @Nullable Measured latency(
+            RunResult result, RequestFigures requests, ToLongFunction<LatencyFigures> statistic) {
+        return requests.latency(result.impact().operation())
+                .map(latency -> result.impact().latency(latency.f(), statistic.applyAsLong(latency)))
                 .orElse(null);
-    }
-
-    List<Harm> harms() {
-        return periods.stream()
-                .flatMap(period -> Stream.ofNullable(period.harm()))
-                .toList();
-    }
-
-    /** Returns where its failed and slow requests waited, the largest share first. */
-    public List<WaitShare> waits() {
-        return WaitShare.sum(harms().stream().flatMap(harm -> harm.waits().stream()));
-    }
-
-    /** Returns the nanoseconds that its slow successes spent on each part of the latency. */
-    Map<String, Long> slowParts() {
-        Map<String, Long> parts = new LinkedHashMap<>();
-        harms().stream()
-                .flatMap(harm -> Stream.ofNullable(harm.slowParts()))
-                .forEach(mean -> mean.causes()
-                        .forEach((part, nanos) -> parts.merge(part, nanos * mean.operations(), Long::sum)));
-        return parts;
     }
 }

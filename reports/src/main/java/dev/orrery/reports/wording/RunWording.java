@@ -1,28 +1,21 @@
 package dev.orrery.reports.wording;
 
-import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan;
-import dev.orrery.scenarios.result.ImpactTable;
-import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.result.ZoneFigures;
-import dev.orrery.scenarios.result.ZoneOutages;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.JobRuns;
-import dev.orrery.sim.exhibit.Leadership;
+import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,41 +31,34 @@ public final class RunWording {
         return Format.count(passed, "check") + (untested == 0 ? "" : " (" + untested + " more not exercised)");
     }
 
-    /** Returns an addition to the verdict, so that a run with an outage does not look like one without. */
-    public static String longestOutage(RunResult result) {
-        if (result.lock() instanceof JobRuns job && job.missed() > 0) {
-            return ", " + Format.count(job.missed(), "missed period");
-        }
-        List<Outage> all = Stream.concat(
-                        result.outages().stream(),
-                        result.zones().stream().flatMap(zone -> ZoneOutages.in(result, zone.zone())))
-                .toList();
+    /** Returns the words that follow "passed" where the table is not shown, so that a run with harm does not look like one without. */
+    public static String passed(RunResult result) {
+        RequestCounts requests = result.requests().counts();
+        return passedChecks(result.countedChecks())
+                + unavailable(result)
+                        .map(longest -> ", unavailable " + longest.text())
+                        .orElse("")
+                + MetricKind.ANSWERED
+                        .of(requests)
+                        .filter(percent -> requests.missed() > 0)
+                        .map(percent -> ", answered " + MetricKind.Unit.PERCENT.rounded(percent))
+                        .orElse("")
+                + (result.lock() instanceof JobRuns job && job.missed() > 0
+                        ? ", missed-periods " + Format.count(job.missed())
+                        : "");
+    }
 
-        String outage = all.stream()
-                .max(Comparator.comparingLong(Outage::length))
-                .map(longest -> ", unavailable for "
-                        + (longest.to() == result.extent().virtualNanos()
-                                        || result.impact()
-                                                .outage(longest.length())
-                                                .atLeast()
-                                ? "at least "
-                                : "up to ")
-                        + Durations.brief(longest.length())
-                        + (longest.isTotal() ? "" : " (" + longest.scope() + ")"))
-                .orElse("");
-        // The list omits a short wait for the first leader, but the metric does not.
-        for (RunResult.Threshold limit : result.thresholds()) {
-            if (!outage.isEmpty()
-                    && limit.name().equals(MetricKind.UNAVAILABLE.word())
-                    && all.stream()
-                            .allMatch(each -> each.length()
-                                    < result.details().measured(limit).nanos())) {
-                outage = ", unavailable for " + result.details().valueOf(limit);
-            }
-        }
-        return outage
-                + unrecovered(result).map(words -> ", but " + words).orElse("")
-                + result.requests().backlogCaveat();
+    /** Returns the longest outage. A threshold has the exact metric, which also covers a short wait for the first leader. */
+    private static Optional<Measured> unavailable(RunResult result) {
+        return Stream.concat(
+                        result.outages().stream(), result.zones().stream().flatMap(zone -> zone.outages().stream()))
+                .map(Outage::length)
+                .max(Long::compare)
+                .map(longest -> result.thresholds().stream()
+                        .filter(limit -> limit.name().equals(MetricKind.UNAVAILABLE.word()))
+                        .map(result.details()::measured)
+                        .findFirst()
+                        .orElse(result.impact().outage(longest)));
     }
 
     /** Names the clients and keys that never succeeded again; empty if all recovered. */
@@ -83,9 +69,9 @@ public final class RunWording {
                         + Counted.first(3, scopes) + " never succeeded again");
     }
 
-    /** Returns where a check failed, such as {@code at 12.25ms, step 4812}; empty if that is unknown. */
+    /** Returns where a check failed, such as {@code at 12.3ms, step 4812}; empty if that is unknown. */
     public static String place(CheckVerdict check) {
-        String at = check.at() == null ? "" : "at " + Durations.format(check.at());
+        String at = check.at() == null ? "" : "at " + Durations.brief(check.at());
         String event = check.step() == null ? "" : "step " + check.step();
         if (!at.isEmpty() || !event.isEmpty()) {
             return at.isEmpty() || event.isEmpty() ? at + event : at + ", " + event;
@@ -95,9 +81,12 @@ public final class RunWording {
                 : "operation " + check.operations().get(0);
     }
 
-    /** Returns a threshold's value and its limit. */
+    /** Returns a threshold's value and its limit, or its limit and the reason why it is inconclusive. */
     public static String measured(RunResult result, RunResult.Threshold threshold) {
-        return result.details().valueOf(threshold) + ", limit " + threshold.limit();
+        String value = result.details().valueOf(threshold);
+        return threshold.verdict() == Verdict.INCONCLUSIVE
+                ? "limit " + threshold.limit() + ", but " + value
+                : value + ", limit " + threshold.limit();
     }
 
     /** Returns the reason why the thresholds have no values. */
@@ -143,49 +132,6 @@ public final class RunWording {
             case WEAK_EVIDENCE -> "passes " + check + ", but the evidence of a fix is weak";
             case NO_LONGER_APPLIES -> "no longer applies";
         };
-    }
-
-    /** Returns a table of what the clients of each zone experienced. */
-    public static Table zones(RunResult result) {
-        ImpactTable impact = result.impact();
-        List<String> outcomes = new ArrayList<>(List.of("ok", "late", "failed", "unknown", "never sent"));
-        for (String rare : List.of("late", "never sent")) {
-            if (result.requests().counts().byOutcome().getOrDefault(rare, 0L) == 0) {
-                outcomes.remove(rare);
-            }
-        }
-        List<List<String>> rows = new ArrayList<>();
-        for (ZoneFigures zone : result.zones()) {
-            LatencyFigures latency = zone.requests().latency(impact.operation()).orElse(null);
-            Map<String, Long> counts = zone.requests().counts().byOutcome();
-            List<String> row = new ArrayList<>(List.of(
-                    zone.zone(),
-                    Format.count(zone.clients()),
-                    latency == null
-                            ? "-"
-                            : impact.latency(latency.f(), latency.p50()).text(),
-                    latency == null
-                            ? "-"
-                            : impact.latency(latency.f(), latency.p99()).text()));
-            outcomes.forEach(outcome -> row.add(Format.count(counts.getOrDefault(outcome, 0L))));
-            row.add(
-                    zone.longestOutage() == 0
-                            ? "-"
-                            : impact.outage(zone.longestOutage()).text());
-            rows.add(row);
-        }
-        List<String> heading =
-                new ArrayList<>(List.of("zone", "clients", impact.heading("p50"), impact.heading("p99")));
-        heading.addAll(outcomes);
-        heading.add("unavailable");
-        if (result.lock() instanceof Leadership) {
-            // The latencies and outages would be the time as a standby.
-            Stream.concat(Stream.of(heading), rows.stream()).forEach(row -> {
-                row.remove(row.size() - 1);
-                row.subList(2, 4).clear();
-            });
-        }
-        return new Table("zones", "By client zone", heading, rows);
     }
 
     /** Returns a suffix that says which requests were measured; empty if all were. */

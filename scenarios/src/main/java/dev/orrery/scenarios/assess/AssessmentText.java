@@ -1,23 +1,24 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.assess.FailureMode.Evidence;
 import dev.orrery.scenarios.assess.Mitigation.Effect;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.time.Durations;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The cells and sentences that an assessment's terminal output and its HTML report have in common. */
 public record AssessmentText(Assessment assessment) {
     /** The headings of a {@link #row}. */
     public static final List<String> COLUMNS =
-            List.of("failure mode", "evidence", "outage (worst)", "writes lost", "p99", "errors");
+            List.of("failure mode", "evidence", "unavailable (worst)", "writes-lost", "p99", "answered");
 
     private static final String UNTIL_THE_END = "until the fault ends";
     private static final String TO = " → ";
@@ -33,7 +34,7 @@ public record AssessmentText(Assessment assessment) {
                 outageWithWorst(finding),
                 lost(finding),
                 p99(finding),
-                percent(finding.errorsBeyond(assessment.baseline())));
+                answered(finding));
     }
 
     static Evidence evidence(Finding finding) {
@@ -83,13 +84,12 @@ public record AssessmentText(Assessment assessment) {
         return Double.isNaN(nanos) ? "-" : Durations.brief(Math.round(nanos));
     }
 
-    private static String percent(double value) {
-        return Double.isNaN(value)
-                ? "-"
-                : String.format(Locale.ROOT, value < 0.05 || value >= 1 ? "%.0f%%" : "%.1f%%", value);
+    private static String answered(Finding finding) {
+        double errors = finding.mean(Sample::errors);
+        return Double.isNaN(errors) ? "-" : MetricKind.Unit.PERCENT.rounded(BigDecimal.valueOf(100 - errors));
     }
 
-    /** Describes a change, such as {@code outage 1.3s → 620ms}. */
+    /** Describes a change, such as {@code unavailable 1.3s → 620ms}. */
     public String change(Effect effect) {
         Finding without = effect.without();
         Finding with = effect.with();
@@ -103,11 +103,11 @@ public record AssessmentText(Assessment assessment) {
                                 with.broken().stream()
                                         .filter(name -> !without.broken().contains(name))
                                         .toList());
-            case WRITES_LOST -> "writes lost " + lost(without) + TO + lost(with);
+            case WRITES_LOST -> "writes-lost " + lost(without) + TO + lost(with);
             case OUTAGE -> outageChange(without, with, effect.isGain());
             case FAILOVERS -> "a failover in " + without.failovers() + TO + with.failovers() + ofRuns;
             case LATENCY -> "p99 " + p99(without) + TO + p99(with);
-            case ERRORS -> "errors " + percent(without.mean(Sample::errors)) + TO + percent(with.mean(Sample::errors));
+            case ERRORS -> "answered " + answered(without) + TO + answered(with);
         };
     }
 
@@ -115,10 +115,10 @@ public record AssessmentText(Assessment assessment) {
         if (without.stuck() == without.samples().size()
                 && with.stuck() == with.samples().size()) {
             double change = with.mean(Sample::outage) - without.mean(Sample::outage);
-            return "outage " + duration(Math.abs(change)) + (change < 0 ? " shorter" : " longer") + ", and still "
+            return "unavailable " + duration(Math.abs(change)) + (change < 0 ? " shorter" : " longer") + ", and still "
                     + UNTIL_THE_END;
         }
-        return "outage "
+        return "unavailable "
                 + (isGain
                         ? meanOutage(without) + TO + meanOutage(with)
                         : outageWithWorst(without) + TO + outageWithWorst(with));

@@ -78,7 +78,7 @@ public record Sample(
         MeasuredRequests writes = requests.only(request -> !request.name().equals("read"));
         MetricValues metrics = run.measured().metrics(notes);
         double total = run.broken() == null ? value(metrics, Metric.of(MetricKind.UNAVAILABLE)) : Double.NaN;
-        double outage = Math.max(total, (double) writes.longestOutage());
+        double outage = Math.max(total, writes.noticeableOutages().isEmpty() ? 0 : (double) writes.longestOutage());
         boolean lacksWrites = (run.writesLost().isPresent()
                         || result.checks().stream().anyMatch(check -> DURABILITY.contains(check.name())))
                 && writes.ledger().sent().stream().noneMatch(Request::succeeded);
@@ -105,7 +105,7 @@ public record Sample(
     }
 
     private static double value(MetricValues metrics, Metric metric) {
-        return metrics.measured(metric)
+        return metrics.noticeable(metric)
                 .map(found -> found.value().doubleValue())
                 .orElse(Double.NaN);
     }

@@ -157,9 +157,9 @@ final class AssessCommand extends Subcommand {
         } else {
             AssessmentSummary summary = new AssessmentSummary(assessment, this::reproduction, output.symbols());
             if (!output.quiet()) {
-                output.print(summary.lines(output.verbose()));
+                output.printWrapped(summary.lines(output.verbose()));
             }
-            output.print(List.of(summary.verdict()));
+            output.printWrapped(List.of(summary.verdict()));
         }
         // The first warnings are far above the verdict by now.
         override.warn(override.configuration().allWarnings());

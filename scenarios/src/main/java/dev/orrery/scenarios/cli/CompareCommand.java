@@ -259,7 +259,7 @@ final class CompareCommand extends Subcommand {
         if (output.verbose()) {
             output.print(summary.metrics());
         }
-        output.print(summary.results());
+        output.printWrapped(summary.results());
         for (Comparison.Failure failure : comparison.failures()) {
 
             output.printField("reproduce", reproduction.apply(failure).typed());

@@ -248,7 +248,9 @@ final class SweepCommand extends Subcommand {
         new SweepOutput(output).printNextSteps(summary, reproduction);
         if (kept) {
             output.printPath("report", folder.report());
-            output.printPath("summary", folder.summary());
+            if (output.verbose()) {
+                output.printPath("summary", folder.summary());
+            }
         } else {
             report("note: this sweep ran fewer seeds than an earlier one, so " + folder.summary()
                     + " still covers the first " + Format.count(folder.earlier(), "seed")
@@ -261,7 +263,9 @@ final class SweepCommand extends Subcommand {
         if (summary.ending() != Ending.INTERRUPTED) {
             FailureFolders failures = new FailureFolders(argument, out, interruption.progress());
             try {
-                failures.write(summary).forEach(run -> output.printPath("run", run));
+                failures.write(summary).stream()
+                        .limit(output.verbose() ? Long.MAX_VALUE : 1)
+                        .forEach(run -> output.printPath("run", run));
             } catch (NotDeterministicException different) {
                 report(output.symbols().failure("NOT DETERMINISTIC") + "  " + different.getMessage());
                 return ExitCode.NOT_DETERMINISTIC;

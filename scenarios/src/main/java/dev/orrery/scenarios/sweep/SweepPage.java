@@ -10,7 +10,6 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Style;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
@@ -170,7 +169,7 @@ final class SweepPage {
         if (rows.stream().anyMatch(row -> row.getValue().p99().nanos() > 0)) {
             table.number("worst p99 (seed)", row -> row.getValue().p99().withSeed());
         }
-        table.number("worst outage (seed)", row -> row.getValue().outage().withSeed())
+        table.number("worst unavailable (seed)", row -> row.getValue().outage().withSeed())
                 .write(page.lead("impact", "Impact by kind of fault"));
         page.note(
                 "A period is a time in which no fault starts or ends. The time after a fault has its own row only if requests failed or were slow in it.");
@@ -183,9 +182,6 @@ final class SweepPage {
         page.section("goals", "Goals and thresholds");
         for (Summary.Threshold row : summary.thresholds()) {
             page.check(row.verdict(), row.name() + ": " + row.words());
-            if (row.missed() == 0) {
-                RunCaveats.ofThreshold(row.name(), summary.requests()).ifPresent(page::note);
-            }
         }
         new HtmlTable<>(summary.plan().goals())
                 .name("goal", goal -> goal)

@@ -27,9 +27,9 @@ final class BrokenSystemsTest {
     @Test
     void exceptionOfTheSystemFailsTheRun() throws IOException {
         Outcome outcome = run("throw");
-        assertBroken(outcome, "n1 threw an exception while handling message Question[]:\n");
+        assertBroken(outcome, "n1 threw an exception while handling message Question[]:");
         assertTrue(
-                outcome.out()
+                outcome.words()
                         .contains(" java.lang.IllegalStateException: a trick, at "
                                 + "dev.orrery.scenarios.trickster.Trickster.receive(Trickster.java:"),
                 outcome::out);
@@ -101,7 +101,7 @@ final class BrokenSystemsTest {
     void checkOfTheHistoryThatThrowsIsInconclusive() throws IOException {
         Outcome outcome = run("none", "checks: [tricky-history]", "-v");
         assertEquals(3, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("the check threw java.lang.IllegalStateException: a trick, at "));
+        assertTrue(outcome.words().contains("the check threw java.lang.IllegalStateException: a trick, at "));
     }
 
     @Test
@@ -109,8 +109,8 @@ final class BrokenSystemsTest {
         Outcome outcome = run("none", "checks: [tricky-invariant]", "-v");
 
         assertEquals(1, outcome.exitCode(), outcome::toString);
-        assertTrue(outcome.out().contains("the check threw java.lang.IllegalStateException: a trick, at "));
-        assertTrue(outcome.out().contains("the servers are in an impossible state, or the check has a bug"));
+        assertTrue(outcome.words().contains("the check threw java.lang.IllegalStateException: a trick, at "));
+        assertTrue(outcome.words().contains("the servers are in an impossible state, or the check has a bug"));
     }
 
     @Test
@@ -127,7 +127,7 @@ final class BrokenSystemsTest {
     private static void assertBroken(Outcome outcome, String why) {
         assertEquals(1, outcome.exitCode(), outcome::toString);
         assertTrue(outcome.out().contains("FAILED  no-exception failed\n"), outcome::out);
-        assertTrue(outcome.out().contains(why), outcome::out);
+        assertTrue(outcome.words().contains(why), outcome::out);
         assertTrue(outcome.out().contains("  reproduce   orrery run "), outcome::out);
         assertTrue(outcome.out().contains(" --seed " + SEED + "\n"), outcome::out);
     }

@@ -80,8 +80,7 @@ final class CommandAgreementTest {
                 json("run agreement/hunted.yaml --seed " + seed).path("digest").asString();
 
         CommandLineRun.Outcome plan = CommandLineRun.orrery(
-                "run", out.resolve("hunted/" + seed + "/plan.yaml").toString(), "--out", out.toString());
-
+                "run", out.resolve("hunted/" + seed + "/plan.yaml").toString(), "--out", out.toString(), "-v");
         assertTrue(plan.out().contains(digest), plan::toString);
     }
 }

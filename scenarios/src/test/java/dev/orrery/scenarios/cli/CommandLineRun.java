@@ -8,7 +8,12 @@ import picocli.CommandLine;
 public final class CommandLineRun {
 
     /** The exit code and the output, with LF as the end of each line. */
-    public record Outcome(int exitCode, String out, String err) {}
+    public record Outcome(int exitCode, String out, String err) {
+        /** Returns the output with one space between words, so that neither line breaks nor alignment matter. */
+        public String words() {
+            return out.replaceAll("\\s+", " ");
+        }
+    }
 
     private CommandLineRun() {}
 

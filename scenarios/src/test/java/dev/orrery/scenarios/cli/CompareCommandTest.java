@@ -109,7 +109,7 @@ final class CompareCommandTest {
                 expect: mutual-exclusion-at-resource
                 """);
         Outcome outcome = compare("--set", "system.options.fencing=true");
-        assertTrue(outcome.out().contains("BETTER: mutual-exclusion-at-resource failed in 0 seeds"), outcome::out);
+        assertTrue(outcome.words().contains("BETTER: mutual-exclusion-at-resource failed in 0 seeds"), outcome::out);
         assertTrue(outcome.out().contains("all seeds gave the same"), outcome::out);
     }
 

@@ -149,11 +149,7 @@ final class FollowedAdviceTest {
                         "remove 'from', 'until' and 'zone'",
                         RAFT.replace("raft-kv", "primary-copy")
                                 + "thresholds: {writes-lost: {limit: '<= 0', from: 1s}}",
-                        "thresholds={writes-lost: '<= 0'}"),
-                advice(
-                        "use 'answered' to limit them",
-                        RAFT + OUTAGE + "thresholds: {failed: '< 50%'}",
-                        "thresholds={answered: '> 50%'}"));
+                        "thresholds={writes-lost: '<= 0'}"));
     }
 
     private static List<Advice> ofLocks() {

@@ -69,7 +69,7 @@ final class NotExercisedTest {
                 execute("run"),
                 3,
                 "? linearizable not exercised: no read completed",
-                "? several-holders no client held a lock");
+                "? several-holders limit < 1s, but no client held a lock");
     }
 
     @Test
@@ -124,8 +124,8 @@ final class NotExercisedTest {
         assertShows(
                 execute("sweep", "--seeds", "2", "--junit", xml.toString()),
                 3,
-                "- linearizable not exercised in any seed: no read completed",
-                "- several-holders not exercised in any seed: no client held a lock");
+                "linearizable was not exercised in any seed: no read completed",
+                "several-holders was not exercised in any seed: no client held a lock");
         assertContains(Files.readString(xml), "linearizable was not exercised in any seed: no read completed");
     }
 

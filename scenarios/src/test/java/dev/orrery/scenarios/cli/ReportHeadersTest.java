@@ -22,7 +22,7 @@ final class ReportHeadersTest {
 
     @Test
     void reportAndIndexCountTheTerminalsChecks() throws IOException {
-        Matcher counts = Pattern.compile("PASSED +([^,\n]*)").matcher(execute("run"));
+        Matcher counts = Pattern.compile("PASSED +([^,\n]*)").matcher(execute("run", "--quiet"));
         assertTrue(counts.find());
         assertTrue(page("0x1").contains("Passed " + counts.group(1) + ","));
         orrery("report", folder.toString());

@@ -50,7 +50,7 @@ final class RingDurabilityTest {
     void powerFailureAfterAMembershipChangeLosesOnlyUnsyncedWrites(String change) throws IOException {
         String faults = "{" + change + ", at: 1s}, " + POWER_FAILURE;
         assertShows(execute(false, faults, "sweep", "--seeds", "6"), 1, "replicas-durable 6 seeds");
-        assertShows(execute(true, faults, "sweep", "--seeds", "6"), 0, "6 passed");
+        assertShows(execute(true, faults, "sweep", "--seeds", "6"), 0, "PASSED 6 seeds");
     }
 
     @Test
@@ -71,7 +71,7 @@ final class RingDurabilityTest {
 
     @Test
     void outageShowsWhenServersRestarted() throws IOException {
-        assertShows(execute(true, POWER_FAILURE, "run", "-v"), 0, "from 3s to 3.5s, 100% of the key space");
+        assertShows(execute(true, POWER_FAILURE, "run", "-v"), 0, "a quorum needs 3s 3.5s");
     }
 
     @Test
@@ -102,7 +102,7 @@ final class RingDurabilityTest {
 
     @Test
     void reportQualifiesTheBalanceAsTheSummaryDoes() throws IOException {
-        assertShows(execute(true, "", "run"), 0, "partly chance");
+        assertShows(execute(true, "", "run", "-v"), 0, "partly chance");
         assertTrue(Files.readString(directory.resolve("ring/0x1/report.html")).contains("partly chance"));
     }
 
@@ -117,7 +117,7 @@ final class RingDurabilityTest {
 
     @Test
     void sweepOmitsTheMeasurementsOfASingleSeed() throws IOException {
-        assertShows(execute(true, "", "sweep", "--seeds", "2"), 0, "since R + W <= N - no-resurrection");
+        assertShows(execute(true, "", "sweep", "--seeds", "2", "-v"), 0, "since R + W <= N - no-resurrection");
     }
 
     @Test

@@ -48,7 +48,7 @@ final class RollingBackendsTest {
     @ParameterizedTest
     @CsvSource({"1, true", "0, false"})
     void outageAndTimelineShowExcludedServers(int maxFails, boolean excludes) throws IOException {
-        String out = command("run", "--set", "system.options.max-fails=" + maxFails);
+        String out = command("run", "-v", "--set", "system.options.max-fails=" + maxFails);
 
         assertEquals(excludes, out.contains("proxy-1 excluded n3"), out);
         assertEquals(excludes, written("report.html").contains("n1 excluded"), "seed 1");
@@ -56,10 +56,10 @@ final class RollingBackendsTest {
 
     @Test
     void outageOfTheProxyIsNotBlamedOnItsEarlierState() throws IOException {
-        String out = command("run", "--set", "faults.1={kill: proxy-1, at: 6100ms, for: 8s}");
+        String out = command("run", "-v", "--set", "faults.1={kill: proxy-1, at: 6100ms, for: 8s}");
 
         assertTrue(out.contains("proxy-1 (down)"), out);
-        assertFalse(out.contains("to 13s, proxy-1 excluded"), out);
+        assertFalse(out.lines().anyMatch(line -> line.contains("proxy-1 excluded") && line.endsWith(" 13s")), out);
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ final class RollingBackendsTest {
     void aliasIsMeasuredAndReplacesItsMetric(String limit, String line, String verdict, int limits) throws IOException {
         String out = command("run", "--set", "thresholds." + limit);
 
-        assertTrue(out.contains(line) && out.contains(verdict), out);
+        assertTrue(out.replaceAll(" {2,}", "  ").contains(line) && out.contains(verdict), out);
         assertEquals(
                 limits, out.lines().filter(each -> each.contains(", limit ")).count(), out);
     }
@@ -132,7 +132,7 @@ final class RollingBackendsTest {
                 out.replace("\"", "").contains("orrery compare " + directory.resolve("rolling.yaml") + " " + options),
                 out);
         assertTrue(command("compare", options.split(" ", -1)).contains("system.nodes=4"), "seeds 0 and 1");
-        assertTrue(command("sweep", "--set", "description=a,b").contains("2 run"), "seeds 0 and 1");
+        assertTrue(command("sweep", "--set", "description=a,b").contains("PASSED  2 seeds"), "seeds 0 and 1");
         assertFalse(command("sweep", "--set", "system.nodes=2,x").contains("orrery compare"));
     }
 }

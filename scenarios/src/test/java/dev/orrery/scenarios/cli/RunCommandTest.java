@@ -41,9 +41,9 @@ final class RunCommandTest {
         Outcome outcome = run(NOTEBOOK, "--seed", "42", "-v");
         assertEquals(0, outcome.exitCode(), outcome::toString);
         List<String> lines = lines(outcome);
-        assertEquals("notebook  notebook, 3 nodes, 4 clients, 2s virtual, seed 0x2A", lines.get(0));
-        assertTrue(lines.get(2).endsWith("no-page-lost  8 pages"), outcome::out);
-        assertTrue(lines.contains("PASSED  2 checks"), outcome::out);
+        assertEquals("notebook  notebook, 3 nodes, 4 clients, 2s, seed 0x2A", lines.get(0));
+        assertTrue(outcome.words().contains("no-page-lost 8 pages"), outcome::out);
+        assertTrue(lines.contains("PASSED  " + folder.resolve("runs/notebook/0x2A/report.html")), outcome::out);
         assertEquals("", outcome.err());
         assertEquals(
                 List.of(
@@ -83,7 +83,7 @@ final class RunCommandTest {
     void expectedFailureIsASuccess() throws IOException {
         String expecting =
                 FORGETFUL + "checks: [no-page-lost]\nexpect: no-page-lost\nthresholds: {unavailable: '>= 0s'}\n";
-        Outcome outcome = run(expecting, "--seed", "1");
+        Outcome outcome = run(expecting, "--seed", "1", "--quiet");
         assertEquals(0, outcome.exitCode(), outcome::toString);
         assertTrue(
                 lines(outcome).contains("EXPECTED FAILURE  no-page-lost failed, as the scenario expects"),
@@ -203,9 +203,9 @@ final class RunCommandTest {
         String mistyped = NOTEBOOK + "network: {deliveries: [{from: c1, to: n1, kind: Asc, number: 1, lost: true}]}\n";
         Outcome outcome = run(mistyped, "--seed", "1");
         assertTrue(
-                outcome.out()
+                outcome.words()
                         .contains(
-                                "? faults-fire  delivery (network.deliveries.0) never fired: no message Asc 1 of c1 to n1 was sent, did you mean Ask?"),
+                                "? faults-fire delivery (network.deliveries.0) never fired: no message Asc 1 of c1 to n1 was sent, did you mean Ask?"),
                 outcome::out);
     }
 

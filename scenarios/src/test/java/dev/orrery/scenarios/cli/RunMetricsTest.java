@@ -38,7 +38,7 @@ final class RunMetricsTest {
                 disk: {write: 0s, sync: 1ms}
                 workload: {name: mv-register, rate: 100/s, keys: {count: 1000}, mix: {write: 1}}
                 """);
-        summary = orrery("run", scenario.toString(), "--seed", "1", "--out", directory.toString())
+        summary = orrery("run", scenario.toString(), "--seed", "1", "-v", "--out", directory.toString())
                 .out();
     }
 

@@ -38,7 +38,7 @@ final class SummaryHintsTest {
                         "0s"),
                 Arguments.of(
                         "run",
-                        "unavailable for 647ms",
+                        "unavailable 647ms",
                         raft + ", options: {election-timeout: 600ms}}, warm-up: %s,"
                                 + " faults: [{pause: all, at: 5s, for: 200ms}], thresholds: {unavailable: '< 5s'}",
                         "0s",
@@ -73,13 +73,15 @@ final class SummaryHintsTest {
                             directory.resolve("a.yaml"),
                             "{name: a, seed: 1, duration: 12s, " + keys.formatted(value) + "}")
                     .toString();
-            var outcome =
-                    CommandLineRun.orrery(command, file, command.equals("run") ? "--out=" + directory : "--budget=1h");
+            var outcome = command.equals("run")
+                    ? CommandLineRun.orrery(command, file, "-v", "--out=" + directory)
+                    : CommandLineRun.orrery(command, file, "--budget=1h");
             assertTrue(List.of(0, 1, 3).contains(outcome.exitCode()), outcome::toString);
             String out = outcome.out();
             assertEquals(
                     value.equals(met),
                     out.lines()
+                            .map(line -> line.replaceAll(" +", " "))
                             .dropWhile(line -> command.equals("explain") && !line.contains("without it"))
                             .anyMatch(line -> line.contains(hint)),
                     out);

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class SweepFindingsTest {
     private static final int SEEDS = 4;
 
-    private static final List<String> FINDINGS =
-            List.of("? works-at-the-end", "held the load back", "before its first fault");
+    private static final List<String> FINDINGS = List.of("? works-at-the-end", "busy client", "before its first fault");
 
     private static final List<String> SYSTEMS = List.of(
             "system: {name: raft-kv, nodes: 3}\nworkload: {name: register, rate: 20/s}",

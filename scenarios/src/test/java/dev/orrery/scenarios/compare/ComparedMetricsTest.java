@@ -69,13 +69,18 @@ final class ComparedMetricsTest {
             RunResult run = Runs.run(
                             subject(keys + ", thresholds: {" + limits + "}"),
                             new Seed(0),
-                            RunOptions.LEAN.keepGoing(true))
+                            RunOptions.DEFAULT.keepGoing(true))
                     .result();
             for (RunResult.Threshold threshold : run.thresholds()) {
                 Difference row = named(rows, threshold.name());
                 MetricKind measure = row.measure().measure();
+                // A comparison has no outage if a run lists none.
+                boolean isJustLatency =
+                        measure == MetricKind.UNAVAILABLE && run.outages().isEmpty();
                 assertEquals(
-                        measure.unit().parse(threshold.value()).doubleValue(),
+                        isJustLatency
+                                ? 0
+                                : measure.unit().parse(threshold.value()).doubleValue(),
                         row.figures().baseline(),
                         0.0051,
                         () -> threshold + ", seed 0 of " + keys);

@@ -61,20 +61,27 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
 
     private List<Object> migrated(String run) throws Exception {
         RunResult result = SavedRun.result(files.path(run));
-        // Version 0.7.0 had no doubts, warned about a backlog, and called fewer outages a bound.
+        // Version 0.7.0 had no doubts, other words for labels, warnings and leaders, warned about a backlog, and called
+        // fewer outages a bound.
         return List.of(
                 result.checks().stream()
                         .filter(check -> !StandingCheck.isDoubt(check.name()))
                         .toList(),
-                result.plan().steps(),
+                result.plan().steps().stream()
+                        .map(step ->
+                                List.of(step.id(), step.at(), String.valueOf(step.until()), step.nodes(), step.what()))
+                        .toList(),
                 result.plan().warnings().stream()
                         .filter(warning -> !warning.key().equals("workload.rate"))
+                        .map(warning -> List.of(warning.key(), warning.fired(), warning.isMinor()))
                         .toList(),
                 result.breakdown(),
                 result.details().overlaps(),
-                result.impact().facts(),
+                result.impact().facts().stream()
+                        .filter(fact -> !fact.what().contains("leader"))
+                        .toList(),
                 result.impact().periods().stream()
-                        .map(period -> Arrays.asList(period.label(), period.requests(), period.p99(), period.harm()))
+                        .map(period -> Arrays.asList(period.faults(), period.requests(), period.p99(), period.harm()))
                         .toList(),
                 result.notices(),
                 result.exhibits(),

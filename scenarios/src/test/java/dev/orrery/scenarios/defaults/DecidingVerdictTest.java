@@ -96,6 +96,29 @@ final class DecidingVerdictTest {
         assertEquals(0, orrery("run", scenario, "--seed", "1").exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', 3", "', for: 15s', 0"})
+    void jobThatMissesItsLastPeriodsIsInconclusive(String end, int exitCode) throws IOException {
+        Path scenario = Files.writeString(out.resolve("job.yaml"), """
+                name: job
+                system: central-lock
+                duration: 60s
+                workload: {name: scheduled-job, options: {period: 10s, length: 1s}}
+                faults: [{kill: n1, at: 15s%s}]
+                """.formatted(end));
+        assertEquals(exitCode, orrery("run", scenario, "--seed", "1").exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lease-safety, 3", "linearizable, 0"})
+    void assessmentWithSeed0IsInconclusiveIfNoRunExercisesAListedCheck(String check, int exitCode) throws IOException {
+        Path scenario = Files.writeString(
+                out.resolve("assessed.yaml"),
+                "{name: assessed, system: {name: raft-kv, nodes: 3}, workload: {name: register, rate: 10/s}, checks: ["
+                        + check + "]}");
+        assertEquals(exitCode, orrery("assess", scenario, "--seeds", "1").exitCode());
+    }
+
     @Test
     void rareKeysThatRecoverPass() {
         assertEquals(

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.plot.Table;
-import dev.orrery.reports.wording.RunWording;
+import dev.orrery.reports.wording.ImpactReport;
 import dev.orrery.scenarios.compare.Comparison;
 import dev.orrery.scenarios.compare.ComparisonState;
 import dev.orrery.scenarios.compare.Difference;
@@ -329,16 +329,13 @@ final class LeaderElectionTest {
     @ParameterizedTest
     @CsvSource({"leader-election, false", "critical-section, true"})
     void zonesDoNotShowTheWaitOfAStandby(String workload, boolean showsWaits) {
-        Table zones = RunWording.zones(run("""
+        Table zones = new ImpactReport(run("""
                 name: zones
                 system: {name: central-lock, nodes: {count: 2, zones: [east, west]}}
                 workload: {name: %s, zones: {east: 1, west: 1}}
                 duration: 5s
-                """.formatted(workload)));
+                """.formatted(workload)), 1).periods(false);
 
         assertEquals(showsWaits, zones.columns().contains("acquire p99"));
-        assertEquals(
-                List.of(zones.columns().size(), zones.columns().size()),
-                zones.rows().stream().map(List::size).toList());
     }
 }

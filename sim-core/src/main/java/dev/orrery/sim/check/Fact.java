@@ -9,10 +9,6 @@ import dev.orrery.sim.time.Durations;
  * @param what a clause without these times, such as {@code only 1 of 3 voters ran}
  */
 public record Fact(long from, long until, String what) {
-    /** Returns whether it held at any time of a period. */
-    public boolean overlaps(long start, long end) {
-        return from <= end && until >= start;
-    }
 
     /** Returns the clause with its times. */
     public String text() {

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,6 @@ public final class Driver {
     /** The source of the view that another driver shares with this one; null if it has its own. */
     private @Nullable Supplier<Driver> owner;
 
-    private Consumer<NodeId> sendListener = server -> {};
     private List<Connection> connections = new ArrayList<>();
 
     /** A part of a client that waits for responses. */
@@ -116,7 +114,7 @@ public final class Driver {
     public Driver another() {
         Driver other = new Driver(config, host, retryListener);
         other.connections = connections;
-        other.sendListener = sendListener;
+
         return other;
     }
 
@@ -137,11 +135,6 @@ public final class Driver {
     /** Returns the modifiable list of the client's connections. */
     public List<Connection> connections() {
         return connections;
-    }
-
-    /** Sets a listener for the receiver of each request. */
-    public void onSend(Consumer<NodeId> listener) {
-        sendListener = listener;
     }
 
     /** Returns whether the scenario sets an attempt timeout, or any limit or delay of retries. */
@@ -285,7 +278,7 @@ public final class Driver {
 
     /** Records a request to a server. */
     public void sent(NodeId server) {
-        sendListener.accept(server);
+
         if (config.keepaliveNanos() > 0 && !server.equals(view.silent)) {
             view.silent = server;
             view.silentFrom = now();

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +54,6 @@ public final class Clients {
     /** By the number of an initial client, the driver of its latest incarnation. */
     private final Map<Integer, Driver> drivers = new TreeMap<>();
 
-    private Consumer<NodeId> sendListener = server -> {};
     private final RetryLog retries = new RetryLog();
     private final Map<Integer, Long> workStarts = new TreeMap<>();
     private final BitSet followUps = new BitSet();
@@ -185,7 +183,7 @@ public final class Clients {
                 : new ClientRecorder(simulation.history(), name, pace.client(), load.clients());
         return host -> {
             Driver own = new Driver(driver, host, () -> retried(recorder));
-            own.onSend(server -> sendListener.accept(server));
+
             if (isStandIn) {
                 own.join(() -> Objects.requireNonNull(drivers.get(pace.client())));
             } else {
@@ -250,11 +248,6 @@ public final class Clients {
             Object name = operation < names.size() ? names.get(operation) : null;
             return name == null ? Witness.NOWHERE : ClusterHooks.of(cluster).placeOf(name);
         };
-    }
-
-    /** Sets a listener for the receiver of each request that a driver sends. */
-    public void onSend(Consumer<NodeId> listener) {
-        sendListener = listener;
     }
 
     /** Returns the retries of the clients. */

@@ -93,7 +93,7 @@ final class PeerLocksTest {
             assertEquals(Outcome.FAIL, run.check("deadlock-free").outcome(), lock.name());
             assertEquals(
                     "from 1s on, n5 did not run",
-                    new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+                    new RecordedFacts(ClusterHooks.of(run.cluster).facts(), run.cluster.stallReason())
                             .between(2 * SECOND, 20 * SECOND));
         }
     }

@@ -144,7 +144,7 @@ final class MultiPaxosKvTest {
             run.simulation.restart(lost);
         }
         run.simulation.runUntil(4 * SECOND);
-        String reason = new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+        String reason = new RecordedFacts(ClusterHooks.of(run.cluster).facts(), run.cluster.stallReason())
                 .between(2 * SECOND, 4 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.contains("n1 was a learner") && reason.contains("n2 was a learner"), reason);
@@ -159,7 +159,7 @@ final class MultiPaxosKvTest {
                 .filter(server -> !server.equals(leader))
                 .forEach(server -> run.simulation.kill(server, CrashPolicy.LOSE_UNSYNCED));
         run.simulation.runUntil(3 * SECOND);
-        String reason = new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+        String reason = new RecordedFacts(ClusterHooks.of(run.cluster).facts(), run.cluster.stallReason())
                 .between(1_500 * MS, 3 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.contains("only 1 of 3 acceptors ran"), reason);
@@ -175,7 +175,7 @@ final class MultiPaxosKvTest {
         run.simulation.kill(leader, CrashPolicy.LOSE_UNSYNCED);
         run.simulation.kill(other, CrashPolicy.LOSE_UNSYNCED);
         run.simulation.runUntil(3 * SECOND);
-        String reason = new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+        String reason = new RecordedFacts(ClusterHooks.of(run.cluster).facts(), run.cluster.stallReason())
                 .between(1_500 * MS, 3 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.contains("only 3 of 5 acceptors ran"), reason);

@@ -26,7 +26,7 @@ final class RaftStallReasonTest {
 
     private String reason(long from, long to) {
         String reason =
-                new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason()).between(from, to);
+                new RecordedFacts(ClusterHooks.of(run.cluster).facts(), run.cluster.stallReason()).between(from, to);
         assertNotNull(reason);
         return reason;
     }
@@ -60,7 +60,7 @@ final class RaftStallReasonTest {
         KvRun same = new KvRun(
                 new RaftKv(), 5, SimulationConfig.DEFAULT, 3, "election-timeout", "200ms..200ms", "pre-vote", "false");
         same.simulation.runUntil(2 * SECOND);
-        String reason = new RecordedFacts(ClusterHooks.of(same.cluster)::facts, same.cluster.stallReason())
+        String reason = new RecordedFacts(ClusterHooks.of(same.cluster).facts(), same.cluster.stallReason())
                 .between(0, 2 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.matches("\\d+ elections were started"), reason);
@@ -73,7 +73,7 @@ final class RaftStallReasonTest {
         KvRun slow = new KvRun(
                 new RaftKv(), 5, new SimulationConfig(NetworkConfig.DEFAULT, disk, 1_000_000), 3, "pre-vote", "false");
         slow.simulation.runUntil(10 * SECOND);
-        String reason = new RecordedFacts(ClusterHooks.of(slow.cluster)::facts, slow.cluster.stallReason())
+        String reason = new RecordedFacts(ClusterHooks.of(slow.cluster).facts(), slow.cluster.stallReason())
                 .between(SECOND, 10 * SECOND);
         assertNotNull(reason);
         assertTrue(reason.matches("\\d{2,} elections .*"), reason);
@@ -84,7 +84,7 @@ final class RaftStallReasonTest {
         run.simulation.runUntil(SECOND);
         run.simulation.partition(List.of(run.servers));
         run.simulation.runUntil(3 * SECOND);
-        assertNull(new RecordedFacts(ClusterHooks.of(run.cluster)::facts, run.cluster.stallReason())
+        assertNull(new RecordedFacts(ClusterHooks.of(run.cluster).facts(), run.cluster.stallReason())
                 .between(1_100 * MS, 3 * SECOND));
     }
 }

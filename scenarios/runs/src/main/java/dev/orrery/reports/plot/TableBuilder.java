@@ -3,6 +3,7 @@ package dev.orrery.reports.plot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -25,6 +26,13 @@ public final class TableBuilder<T> {
         headings.add(heading);
         cells.add(value);
         return this;
+    }
+
+    /** Adds a column unless no row has a value. A missing value is a hyphen. */
+    public TableBuilder<T> columnIfAny(String heading, Function<T, Optional<String>> value) {
+        return rows.stream().allMatch(row -> value.apply(row).isEmpty())
+                ? this
+                : column(heading, row -> value.apply(row).orElse("-"));
     }
 
     /** Returns the table. */

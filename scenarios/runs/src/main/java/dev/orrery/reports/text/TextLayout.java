@@ -147,9 +147,12 @@ public final class TextLayout {
     private static int hanging(String line, int width) {
         String plain = STYLE.matcher(line).replaceAll("");
         int value = INDENT.length() + FIELD_COLUMN;
-        boolean isField = plain.length() > value && plain.charAt(value - 1) == ' ' && plain.charAt(value) != ' ';
-        int indent = plain.length() - plain.stripLeading().length() + 2 * INDENT.length();
-        return Math.min(isField && plain.startsWith(INDENT) ? value : indent, width / 2);
+        int indent = plain.length() - plain.stripLeading().length();
+        boolean isField = (indent == INDENT.length() || indent == value)
+                && plain.length() > value
+                && plain.charAt(value - 1) == ' '
+                && plain.charAt(value) != ' ';
+        return Math.min(isField ? value : indent + 2 * INDENT.length(), width / 2);
     }
 
     /** Returns the number of characters that a terminal shows of a line, which may have colours. */

@@ -61,7 +61,8 @@ final class ResultMigration {
                  "impact": {"operation": "all", "periods": [], "atLeastFrom": {}}}""");
         result.fill("capacity", "{\"latencyRemarks\": []}");
         result.fill("impact", "{\"openOutages\": [], \"slowFrom\": 0, \"facts\": []}");
-        result.fill("impact.periods", "{\"during\": [], \"zoneOutages\": {}}");
+        result.fill("impact.periods", "{\"during\": [], \"zoneOutages\": {}, \"successions\": {}}");
+        result.all("plan").forEach(step -> step.fields().putIfAbsent("label", step.text("kind")));
         for (String outages : List.of("outages", "partialOutages", "zones.outages")) {
             result.fill(outages, "{\"end\": \"\", \"operations\": []}");
         }

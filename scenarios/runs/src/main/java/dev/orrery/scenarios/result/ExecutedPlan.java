@@ -81,6 +81,7 @@ public record ExecutedPlan(
      * @param nodes the affected nodes
      * @param direction {@code to} or {@code from} for a one-way partition of these nodes; otherwise null
      * @param what a description of its effect
+     * @param label its kind and its target as the scenario states it, such as {@code kill n2 (leader)}
      */
     public record Step(
             String id,
@@ -89,7 +90,8 @@ public record ExecutedPlan(
             String kind,
             List<String> nodes,
             @Nullable String direction,
-            String what) {
+            String what,
+            String label) {
         /** Copies the list. */
         public Step {
             nodes = List.copyOf(nodes);

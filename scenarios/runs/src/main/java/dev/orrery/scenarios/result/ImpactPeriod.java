@@ -1,14 +1,14 @@
 package dev.orrery.scenarios.result;
 
-import dev.orrery.sim.check.Fact;
-import dev.orrery.sim.collection.Spans;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param recoveredAfter the time from {@code from} until the harm ended; 0 if there was none, a lower bound if its end is unknown, and null if no request shows either
  * @param parts the requests of each zone or operation, if their success rates or outages differ
  * @param zoneOutages the longest outage of each zone that had any, with the keys of {@code parts}
+ * @param successions by role, such as {@code leader}, the time from {@code from} until a node took the role that another node lost in this period
+ * @param hitRate the percentage of cache lookups that were hits, such as {@code 49.5%}; null if there was none, or if it was not recorded
  * @param harm its failed and slow requests; null if it has none and no outage, or if they were not recorded
  */
 public record ImpactPeriod(
@@ -44,6 +46,8 @@ public record ImpactPeriod(
         @Nullable Measured recoveredAfter,
         Map<String, RequestCounts> parts,
         Map<String, Measured> zoneOutages,
+        Map<String, Measured> successions,
+        @Nullable String hitRate,
         @Nullable Harm harm) {
 
     /** The end of the run. */
@@ -73,6 +77,8 @@ public record ImpactPeriod(
                 null,
                 Map.of(),
                 Map.of(),
+                Map.of(),
+                null,
                 null);
     }
 
@@ -86,14 +92,11 @@ public record ImpactPeriod(
         return harm == null ? 0 : harm.slow();
     }
 
-    /** Returns the facts that held between the period's start and the end of its harm. The time without a fault counts from its first harm. */
-    public List<Fact> duringHarm(Spans<Fact> facts) {
-        return harm == null ? List.of() : facts.during(start(harm), harm.end());
-    }
-
-    /** Returns the time from which facts can explain its harm, in nanoseconds. */
-    public long start(Harm own) {
-        return faults.isEmpty() ? own.first() : Math.min(from, own.first());
+    /** Returns the value of the metric {@code unavailable}: the longest outage of all clients or of a zone; null if there was none. */
+    public @Nullable Measured unavailable() {
+        return Stream.concat(Stream.ofNullable(outage), zoneOutages.values().stream())
+                .max(Comparator.comparingLong(Measured::nanos))
+                .orElse(null);
     }
 
     /** Returns the kinds of its faults, such as {@code kill + pause} or {@code after kill}. */

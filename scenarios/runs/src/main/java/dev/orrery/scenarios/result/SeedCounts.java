@@ -59,7 +59,7 @@ public record SeedCounts(
         }
         List<String> reasons = new ArrayList<>();
         if (failed > 0) {
-            reasons.add(Counted.of(failed, "run") + " failed"
+            reasons.add(Counted.grouped(failed) + " of " + Counted.of(seeds, "seed") + " failed"
                     + (expect.equals(RunOutcome.PASS) ? "" : " a check or threshold other than " + expect));
         }
         if (ifMissing != Verdict.PASS) {

@@ -88,9 +88,9 @@ final class EvidenceTest {
                         "warm-up: 1s",
                         "workload: {name: register, clients: 1, rate: 1/s}",
                         "faults: [{pause: {role: leader}, at: 1500ms, for: 2s}]")
-                .outages()
+                .impact()
                 .toString();
-        assertTrue(outages.contains("n2 (paused)"), outages);
+        assertTrue(outages.contains("node=n2, role=paused"), outages);
         assertFalse(outages.contains("pending"), outages);
     }
 

@@ -243,7 +243,7 @@ final class ImpactCasesTest {
         RunResult first = run(RAFT + "faults: [{kill: leader, at: 2s}]");
         String dead = first.plan().steps().get(0).nodes().get(0);
         RunResult result = run(RAFT + "faults: [{kill: leader, at: 2s}, {replace-node: %s, at: 4s}]".formatted(dead));
-        assertEquals(1, result.impact().periods().get(2).label().split("leader", -1).length - 1);
+        assertEquals("replace-node " + dead, result.plan().steps().get(1).label());
     }
 
     @Test

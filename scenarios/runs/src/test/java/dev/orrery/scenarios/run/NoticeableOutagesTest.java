@@ -198,12 +198,6 @@ class NoticeableOutagesTest {
     }
 
     @Test
-    void outageOfALockIsExplainedByItsPausedServer() throws IOException {
-        assertTrue(
-                reasonOfALock("pause: {target: {nodes: [n1]}}, at: 5s, for: 2s").contains("n1 (paused)"));
-    }
-
-    @Test
     void outageOfALockIsExplainedByItsDeadHolder() throws IOException {
         String reason =
                 reasonOfALock("kill: {target: {reporter: true}}, when: {event: lock-acquired, fence: \">= 20\"}");

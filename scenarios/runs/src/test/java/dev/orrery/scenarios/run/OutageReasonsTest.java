@@ -72,8 +72,8 @@ final class OutageReasonsTest {
                 faults: [{stop: n1, at: 2s, for: 1s}, {stop: n2, at: %ds, for: 1s}, {stop: n3, at: %ds, for: 1s}]
                 """.formatted(ttl, 2 + secondsApart, 2 + 2 * secondsApart), 1);
 
-        String reason = result.outages().get(0).reason();
-        assertTrue(reason.contains("n1") && reason.contains("n2"), reason);
+        String waits = result.impact().periods().toString();
+        assertTrue(waits.contains("node=n1") && waits.contains("node=n2"), waits);
     }
 
     @ParameterizedTest
@@ -96,7 +96,7 @@ final class OutageReasonsTest {
                 """.formatted(system, options), 1).outages().get(0);
 
         double stated = Pattern.compile("([0-9.]+)s\\b")
-                .matcher(outage.reason().replaceFirst(".*whose (lease.*?)\\. .*", "$1"))
+                .matcher(outage.reason().replaceFirst(".*whose (lease.*?)(\\. .*|$)", "$1"))
                 .results()
                 .mapToDouble(time -> Double.parseDouble(time.group(1)))
                 .sum();

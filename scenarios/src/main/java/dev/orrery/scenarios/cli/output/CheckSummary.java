@@ -2,8 +2,8 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.reports.wording.RunWording;
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Threshold;
@@ -11,6 +11,7 @@ import dev.orrery.scenarios.result.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The lines of a run's summary for its checks and thresholds. */
 final class CheckSummary {
@@ -25,11 +26,30 @@ final class CheckSummary {
         this.symbols = symbols;
     }
 
-    static List<String> lines(
-            RunResult result, List<CheckVerdict> checks, StatusSymbols symbols, Predicate<String> isListed) {
+    /** Returns the failures, and then the checks that the scenario lists. Other passed checks are counted, as are all beside a violation. */
+    static List<String> lines(Scenario scenario, RunResult result, StatusSymbols symbols, boolean verbose) {
+        List<CheckVerdict> checks = verbose ? result.checks() : result.countedChecks();
+        boolean hasViolation = checks.stream().anyMatch(check -> check.verdict() == Verdict.FAIL);
+        Predicate<CheckVerdict> isListed = check -> verbose
+                || check.verdict() == Verdict.FAIL
+                || check.name().equals(result.outcome().expect())
+                || (!hasViolation && isNotable(check, scenario, result));
         CheckSummary summary = new CheckSummary(result, symbols);
-        summary.addVerdicts(checks, isListed);
+        summary.addListed(checks.stream().filter(isListed).toList());
+        summary.addOthers(
+                checks.stream().filter(isListed.negate()).toList(),
+                checks.stream().anyMatch(isListed));
+        if (!scenario.thresholds().isEmpty() && result.thresholds().isEmpty()) {
+            summary.lines.add(INDENT + symbols.notExercised() + " thresholds  " + RunWording.skippedThresholds(result));
+        }
         return summary.lines;
+    }
+
+    private static boolean isNotable(CheckVerdict check, Scenario scenario, RunResult result) {
+        return check.verdict() == Verdict.INCONCLUSIVE
+                || result.hasServices()
+                || scenario.listedChecks().contains(check.name())
+                || result.details().notGuaranteed().containsKey(check.name());
     }
 
     /** Returns the lines of one check. The place is shown only for a failure. */
@@ -48,54 +68,33 @@ final class CheckSummary {
         return lines;
     }
 
-    /** Adds the checks and thresholds, starting with the failures. */
-    private void addVerdicts(List<CheckVerdict> checks, Predicate<String> isListed) {
-        List<CheckVerdict> others = checks.stream()
-                .filter(check -> check.verdict() == Verdict.PASS
-                        && !isListed.test(check.name())
-                        && !result.details().notGuaranteed().containsKey(check.name())
-                        && !check.name().equals(result.outcome().expect()))
-                .toList();
-        List<CheckVerdict> folded = others.size() > 1 ? others : List.of();
-        List<CheckVerdict> listed =
-                checks.stream().filter(check -> !folded.contains(check)).toList();
-        int width =
-                listed.stream().mapToInt(check -> check.name().length()).max().orElse(0);
+    /** Adds checks and all thresholds, starting with the failures. */
+    private void addListed(List<CheckVerdict> checks) {
+        int width = Stream.concat(
+                        checks.stream().map(CheckVerdict::name),
+                        result.thresholds().stream().map(Threshold::name))
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
         for (Verdict verdict : List.of(Verdict.FAIL, Verdict.INCONCLUSIVE, Verdict.PASS)) {
-            for (CheckVerdict check : listed) {
-                if (check.verdict() == verdict) {
-                    lines.addAll(
-                            lines(check, TextLayout.padded(check.name(), width), RunWording.place(check), symbols));
-                }
-            }
-            addThresholds(result.thresholds().stream()
+            checks.stream()
+                    .filter(check -> check.verdict() == verdict)
+                    .forEach(check -> lines.addAll(
+                            lines(check, TextLayout.padded(check.name(), width), RunWording.place(check), symbols)));
+            result.thresholds().stream()
                     .filter(threshold -> threshold.verdict() == verdict)
-                    .toList());
-        }
-        if (!folded.isEmpty()) {
-            long passed = folded.stream().filter(CheckVerdict::isPassed).count();
-            long untested = folded.size() - passed;
-            String noun = listed.isEmpty() ? "check" : "other check";
-            String counts = passed == 0
-                    ? symbols.notExercised() + " " + Format.count(untested, noun) + " not exercised"
-                    : symbols.pass() + " " + Format.count(passed, noun) + " passed"
-                            + (untested == 0 ? "" : ", " + untested + " not exercised");
-            lines.add(INDENT + counts + " (-v lists them)");
+                    .forEach(threshold ->
+                            lines.add(INDENT + symbols.of(verdict) + " " + TextLayout.padded(threshold.name(), width)
+                                    + "  " + RunWording.measured(result, threshold)));
         }
     }
 
-    private void addThresholds(List<Threshold> thresholds) {
-        for (Threshold threshold : thresholds) {
-            if (threshold.verdict() == Verdict.PASS && threshold.notExercised() != null) {
-                lines.add(INDENT + symbols.unviolated(threshold.name(), "", threshold.notExercised()));
-                continue;
-            }
-            lines.add(INDENT + symbols.of(threshold.verdict()) + " " + threshold.name() + "  "
-                    + RunWording.measured(result, threshold));
-            if (threshold.verdict() == Verdict.PASS) {
-                RunCaveats.ofThreshold(threshold.name(), result.requests().counts())
-                        .ifPresent(caveat -> lines.add(INDENT.repeat(3) + caveat));
-            }
+    private void addOthers(List<CheckVerdict> checks, boolean areAnyListed) {
+        long passed = checks.stream().filter(CheckVerdict::isPassed).count();
+        if (passed > 0) {
+            lines.add(INDENT + symbols.pass() + " " + Format.count(passed, areAnyListed ? "other check" : "check"));
+        } else if (!areAnyListed && !checks.isEmpty()) {
+            lines.add(INDENT + symbols.notExercised() + " " + Format.count(checks.size(), "check") + " not exercised");
         }
     }
 }

@@ -29,6 +29,22 @@ public record CommandOutput(
         out.flush();
     }
 
+    /** Prints lines of a summary, which are broken at its width even if the terminal is wider. */
+    public void printWrapped(List<String> lines) {
+        print(lines.stream()
+                .flatMap(String::lines)
+                .flatMap(line -> TextLayout.fit(line, Math.min(RunSummary.WIDTH, Terminal.columns())).stream())
+                .toList());
+    }
+
+    /** Prints a blank line and then some lines of a summary, if there are any. */
+    void printParagraph(List<String> lines) {
+        if (!lines.isEmpty()) {
+            print(List.of(""));
+            printWrapped(lines);
+        }
+    }
+
     /** Prints a document, which ends with a line end. */
     public void printDocument(String document) {
         out.print(document);

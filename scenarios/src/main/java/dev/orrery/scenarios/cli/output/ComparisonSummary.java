@@ -47,7 +47,10 @@ public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
         comparison.notes().forEach(note -> lines.add(TextLayout.field("note", note)));
         lines.addAll(symbols.warnings(comparison.warnings()));
         if (comparison.verdict() == Verdict.INCONCLUSIVE) {
-            lines.add(symbols.verdict(Verdict.INCONCLUSIVE) + "  not all runs passed; `orrery sweep` shows why");
+            lines.add(symbols.verdict(Verdict.INCONCLUSIVE)
+                    + (comparison.isInterrupted()
+                            ? "  the comparison was interrupted"
+                            : "  some runs had no verdict; `orrery sweep` shows why"));
         }
         lines.add(symbols.strong(comparison.best().heading().toUpperCase(Locale.ROOT)) + "  "
                 + comparison.best().sentence());

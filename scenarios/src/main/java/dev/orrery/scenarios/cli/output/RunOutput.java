@@ -1,16 +1,17 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.replay.LineDifference;
 import dev.orrery.scenarios.replay.Replay;
-import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
+import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -22,7 +23,6 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code orrery run} for one run. */
@@ -35,7 +35,7 @@ public record RunOutput(CommandOutput output) {
 
     void begin(Subject subject, String seeds) {
         if (output.isDetailed()) {
-            output.print(List.of(RunSummary.heading(subject, seeds, output.symbols())));
+            output.printWrapped(List.of(RunSummary.heading(subject, seeds, output.symbols())));
             subject.inputs().forEach(note -> output.printField("input", note));
         }
     }
@@ -49,19 +49,15 @@ public record RunOutput(CommandOutput output) {
             output.out().flush();
             return;
         }
-        List<String> named = subject.scenario().listedChecks();
-        Predicate<String> isListed = check -> output.verbose() || result.hasServices() || named.contains(check);
         SystemSpec system = subject.scenario().system();
-        List<CheckVerdict> checks = output.verbose() ? result.checks() : result.countedChecks();
         if (!output.quiet()) {
             if (LogExcerpt.explains(result)) {
                 output.print(LogExcerpt.of(run.log()).stream()
                         .map(line -> TextLayout.INDENT + line)
                         .toList());
             }
-            output.print(CheckSummary.lines(result, checks, output.symbols(), isListed));
-            output.print(MetricSummary.lines(result, output.symbols(), output.verbose()));
-            output.print(RunSummary.skippedThresholds(subject.scenario(), result));
+            RunSummary.body(subject.scenario(), result, output.symbols(), output.verbose())
+                    .forEach(output::printParagraph);
         }
         // The notices of a program have its messages per operation, and its most common error.
         // The notices of services have the paths that a failed program did not find.
@@ -73,17 +69,30 @@ public record RunOutput(CommandOutput output) {
                     .filter(notice -> output.verbose() || !notice.equals(RunResult.THRESHOLDS_SKIPPED))
                     .forEach(notice -> output.printField("note", notice));
         }
-        output.print(output.symbols()
+        output.printDetail("");
+        output.printWrapped(output.symbols()
                 .warnings(
                         result.plan().caveats().stream().map(FaultWarning::text).toList()));
-        output.print(List.of(RunSummary.verdict(result, checks, output.symbols())));
-        if (!result.outcome().expected()) {
+        RunOutcome outcome = result.outcome();
+        boolean showsReport = !output.quiet() && folder.isFinished();
+        String report = folder.path().resolve(RunFolder.REPORT).toString();
+        String evidence = outcome.expect().equals(RunOutcome.PASS)
+                ? RunWording.passed(result)
+                : outcome.expect() + " failed, as the scenario expects";
+        output.print(List.of(RunSummary.verdict(result, showsReport ? report : evidence, output.symbols())));
+        if (!outcome.expected()) {
             output.printField("reproduce", reproduction.typed());
         }
         if (!output.quiet()) {
-            if (folder.isFinished()) {
-                output.printField(
-                        "report", folder.path().resolve(RunFolder.REPORT).toString());
+            if (showsReport) {
+                if (outcome.verdict() == Verdict.FAIL && !outcome.interrupted()) {
+                    output.printField(
+                            "explain",
+                            Reproduction.typed("explain", folder.path().toString()));
+                }
+                if (!outcome.expected() || outcome.interrupted()) {
+                    output.printField("report", report);
+                }
                 printCharts(folder);
                 Path log = folder.path().resolve(RunFolder.LOG);
                 if (Files.exists(log)) {

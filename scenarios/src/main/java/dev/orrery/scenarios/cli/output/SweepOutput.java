@@ -37,13 +37,19 @@ public record SweepOutput(CommandOutput output) {
             output.out().flush();
         } else {
             if (!output.quiet()) {
-                output.print(SweepSummary.body(summary, output.symbols(), output.verbose()));
+                output.printParagraph(SweepSummary.body(summary, output.symbols(), output.verbose()));
             }
             if (coverage) {
                 output.print(CoverageSummary.lines(Format.count(summary.seeds(), "seed"), summary.holes()));
             }
-            output.print(output.symbols().warnings(summary.warnings()));
-            output.print(List.of(SweepSummary.verdict(summary, output.symbols())));
+            output.printDetail("");
+            output.printWrapped(output.symbols().warnings(summary.warnings()));
+            boolean canHunt = summary.verdict() == Verdict.PASS
+                    && summary.hunt() == null
+                    && !summary.expectsFailure()
+                    && !output.quiet();
+            output.printWrapped(List.of(SweepSummary.verdict(summary, output.symbols())
+                    + (canHunt ? ". To search harder, add --hunt" : "")));
         }
         if (pace != null && !output.quiet()) {
             output.report(Format.count(pace.seeds(), "seed") + " in " + Format.wallTime(pace.nanos()) + " on "

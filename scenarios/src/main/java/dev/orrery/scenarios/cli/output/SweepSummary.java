@@ -2,7 +2,6 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.reports.wording.RunCaveats;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.result.RequestFigures;
@@ -13,16 +12,14 @@ import dev.orrery.scenarios.sweep.Outlook;
 import dev.orrery.scenarios.sweep.Summary;
 import dev.orrery.scenarios.sweep.Tally;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.request.RequestCounts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The summary of a sweep, as text. The same seeds give the same lines. */
 public final class SweepSummary {
-    /** Wide enough for the counts of two dozen kinds of faults in a few lines. */
-    private static final int WIDTH = 154;
 
     private static final String INDENT = TextLayout.INDENT;
     private static final String DEEP = INDENT.repeat(3);
@@ -42,16 +39,17 @@ public final class SweepSummary {
     /** Returns the lines before the verdict. */
     public static List<String> body(Summary summary, StatusSymbols symbols, boolean verbose) {
         SweepSummary text = new SweepSummary(summary, verbose);
-        text.addCounts();
         text.addGroups(summary.failures(), symbols.fail());
         text.addGroups(summary.doubts(), symbols.unknown());
-        text.addNotExercised(symbols);
         text.addThresholds(symbols);
-        text.addRequests();
+        text.addPassed(symbols);
+        text.addUntested();
         text.addGoals();
-        text.addFaults();
-        text.addScope();
         if (verbose) {
+            text.addNotExercised(symbols);
+            text.addCounts();
+            text.addFaults();
+            text.addScope();
             Outlook.sentences(summary).forEach(sentence -> text.addField("estimate", sentence));
         }
         return text.lines;
@@ -59,7 +57,7 @@ public final class SweepSummary {
 
     /** Returns the last line: the verdict. */
     public static String verdict(Summary summary, StatusSymbols symbols) {
-        String words = String.join("; ", summary.reasons());
+        String words = String.join("\n" + INDENT.repeat(2), summary.reasons());
         String ending = summary.ending().words().isEmpty()
                 ? ""
                 : "; " + summary.ending().words();
@@ -81,37 +79,45 @@ public final class SweepSummary {
                 Format.count(summary.seeds()) + " run: " + Format.count(summary.passed()) + " passed, "
                         + Format.count(summary.failed()) + " failed, " + Format.count(summary.inconclusive())
                         + " inconclusive");
-        if (summary.seedsWithoutFaults() > 0) {
-            addField(
-                    "untested",
-                    Format.count(summary.seedsWithoutFaults(), "seed") + " passed without a fault that had an effect");
-        }
+        addField(
+                "requests",
+                Format.count(summary.requests().due()) + " due: " + RequestFigures.describe(summary.requests()));
+    }
+
+    /** Adds what the verdict does not cover. */
+    private void addUntested() {
         if (!summary.sometimesOmitted().isEmpty()) {
             addField("untested", String.join(", ", summary.sometimesOmitted()));
         }
-        if (summary.expectsFailure()) {
-            addField("expected", summary.expectedFailures());
-        }
+
         List<String> operations = summary.coverage().neverSucceeded();
         if (!operations.isEmpty()) {
             addField("operations", "never successful: " + String.join(", ", operations));
         }
-    }
-
-    private void addRequests() {
-        RequestCounts requests = summary.requests();
-        if (requests.ok() < requests.decided()) {
-            addField("requests", Format.count(requests.due()) + " due: " + RequestFigures.describe(requests));
+        HuntScope hunt = summary.hunt();
+        if (hunt != null) {
+            addNames("not checked", hunt.skipped(), "a hunt varies the load and the faults");
         }
     }
 
-    private void addGroups(List<Group> groups, String mark) {
+    /** Adds the failures or doubts of checks. Each threshold has its own line. */
+    private void addGroups(List<Group> all, String mark) {
+        List<Group> groups = all.stream()
+                .filter(group -> !isThreshold(group.signature().check()))
+                .toList();
         for (Group group : groups.subList(0, Math.min(MAX_SHOWN, groups.size()))) {
+            List<String> seeds = group.examples().stream()
+                    .sorted(Long::compareUnsigned)
+                    .map(SweepSummary::text)
+                    .toList();
             lines.add(INDENT + mark + " " + group.signature().check() + INDENT + Format.count(group.count(), "seed")
-                    + ", smallest " + text(group.smallest()) + ", shortest run " + text(group.shortest()) + " with "
-                    + Format.count(group.events(), "event"));
+                    + (group.count() > seeds.size() ? ", such as " : ": ") + String.join(", ", seeds));
             String example = TextLayout.headline(group.message());
-            lines.add(DEEP + (example.equals(group.signature().words()) ? "" : "for example: ") + example);
+            lines.add(DEEP
+                    + (group.count() == 1 || example.equals(group.signature().words())
+                            ? ""
+                            : text(group.smallest()) + ": ")
+                    + example);
             if (group.signature().check().equals(StandingCheck.PROGRAMS_RUN.text())) {
                 // A seed in which nothing starts gets no run directory with a log.
                 group.message().lines().skip(1).forEach(line -> lines.add(DEEP + line));
@@ -119,6 +125,22 @@ public final class SweepSummary {
         }
         if (groups.size() > MAX_SHOWN) {
             lines.add(INDENT + mark + " " + Format.count(groups.size() - MAX_SHOWN, "more signature"));
+        }
+    }
+
+    private boolean isThreshold(String name) {
+        return summary.thresholds().stream()
+                .anyMatch(threshold -> threshold.name().equals(name));
+    }
+
+    /** Counts the checks if all held. A run is filed under its first failure only, so nothing is known about the others if one did not. */
+    private void addPassed(StatusSymbols symbols) {
+        long checks =
+                summary.exercised().stream().filter(name -> !isThreshold(name)).count();
+        boolean allHeld = Stream.concat(summary.failures().stream(), summary.doubts().stream())
+                .allMatch(group -> isThreshold(group.signature().check()));
+        if (allHeld && checks > 0) {
+            lines.add(INDENT + symbols.pass() + " " + Format.count(checks, "check"));
         }
     }
 
@@ -135,10 +157,6 @@ public final class SweepSummary {
     private void addThresholds(StatusSymbols symbols) {
         for (Summary.Threshold threshold : summary.thresholds()) {
             lines.add(INDENT + symbols.of(threshold.verdict()) + " " + threshold.name() + INDENT + threshold.words());
-            if (threshold.missed() == 0) {
-                RunCaveats.ofThreshold(threshold.name(), summary.requests())
-                        .ifPresent(caveat -> lines.add(DEEP + caveat));
-            }
         }
     }
 
@@ -191,10 +209,6 @@ public final class SweepSummary {
         if (hunt != null) {
             addNames("not varied", hunt.set(), "set by the scenario");
             addNames("not varied", hunt.fixed(), "no other value is declared safe");
-            addNames(
-                    "not checked",
-                    hunt.skipped(),
-                    "in variations, because the limits are meant for the scenario's own load and faults");
         }
     }
 
@@ -205,7 +219,7 @@ public final class SweepSummary {
     }
 
     private void addField(String name, String value) {
-        lines.addAll(TextLayout.field(name, value, WIDTH));
+        lines.add(TextLayout.field(name, value));
     }
 
     private static String text(long seed) {

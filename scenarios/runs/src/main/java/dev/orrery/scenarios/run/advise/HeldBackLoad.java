@@ -94,13 +94,13 @@ final class HeldBackLoad {
         List<FaultWarning> warnings = new ArrayList<>();
         boolean hasLimits = !scenario.thresholds().isEmpty();
         if (busy.matter(due, workload.timeout())) {
-            String what = " held the load back, and delayed " + Counted.grouped(busy.held) + " of "
-                    + Counted.of(due, "request") + " by up to " + Durations.brief(busy.longest) + ": ";
+            String what = " delayed " + Counted.grouped(busy.held) + " of " + Counted.of(due, "request") + " by up to "
+                    + Durations.brief(busy.longest) + ": ";
             FaultWarning shortage = isPooled
                     ? FaultWarning.ofSetting(
                             POOL, "a pool of " + Counted.of(pool, "connection") + what + "raise '" + POOL + "'")
                     : FaultWarning.ofSetting(
-                            "workload.clients", Counted.of(clients, "client") + what + advice(scenario));
+                            "workload.clients", Counted.of(clients, "busy client") + what + advice(scenario));
             warnings.add(hasLimits || (!hasViolation && waitsShow(scenario, ledger)) ? shortage : shortage.minor());
         }
 

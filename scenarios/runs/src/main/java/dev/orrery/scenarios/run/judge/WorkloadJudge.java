@@ -14,13 +14,11 @@ import dev.orrery.scenarios.run.play.FaultRecord;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Availability;
 import dev.orrery.sim.check.Convergence;
-import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
-import java.util.function.BiFunction;
 
 /** The verdict on a run with built-in clients. */
 final class WorkloadJudge implements Judge {
@@ -52,8 +50,7 @@ final class WorkloadJudge implements Judge {
         Heal heal = scenario.faults().heal();
         if (heal != null) {
 
-            BiFunction<Long, Long, RecordedFacts> facts = played.facts();
-            StallReason reason = (from, to) -> facts.apply(from, to).inLines(from, to);
+            StallReason reason = played.facts()::inLines;
             if (hasClients()) {
                 checks.add(verdicts.after(
                         heal,

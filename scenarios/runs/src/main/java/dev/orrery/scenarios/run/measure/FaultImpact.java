@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.measure;
 
+import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.result.Harm;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
@@ -7,10 +8,12 @@ import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.ZoneFigures;
 import dev.orrery.scenarios.run.measure.Stretches.Stretch;
+import dev.orrery.scenarios.run.observe.RoleTerms.Succession;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Outages.Outage;
@@ -20,13 +23,13 @@ import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.LockStep;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,8 +48,12 @@ public final class FaultImpact {
 
     private static final int MAX_CLIENTS = 3;
     private static final String ZONE = "zone ";
+    private static final String HOLDER = "holder";
+    private static final List<String> SUCCEEDED_ROLES =
+            Stream.concat(Roles.LEADERS.stream(), Stream.of(HOLDER)).toList();
 
     private final PlayedRun played;
+    private final FaultLabels labels;
 
     private final MeasuredRequests metrics;
     private final Stretches stretches;
@@ -58,9 +65,13 @@ public final class FaultImpact {
     private final long slowFrom;
     private final Set<Long> openOutages = new TreeSet<>();
 
-    /** A stretch, or the time without a fault, with what its clients saw. */
+    /** A stretch with what its clients saw. The time without a fault joins several stretches. */
     private record Row(
-            Stretch stretch, List<Request> requests, List<Outage> outages, Map<String, Measured> zoneOutages) {
+            Stretch stretch,
+            List<Stretch> joined,
+            List<Request> requests,
+            List<Outage> outages,
+            Map<String, Measured> zoneOutages) {
         /** Returns the active and instantaneous faults, or else the faults that it follows. */
         List<ExecutedFault> faults() {
             return Stream.concat(
@@ -73,6 +84,7 @@ public final class FaultImpact {
 
     public FaultImpact(PlayedRun played, MeasuredRequests metrics) {
         this.played = played;
+        labels = new FaultLabels(played);
 
         this.metrics = metrics;
         stretches = metrics.stretches();
@@ -101,29 +113,32 @@ public final class FaultImpact {
 
     /** Returns the numbers of each period. */
     public ImpactTable table() {
-        return table((row, harmed) -> null, periods -> List.of());
+        return table(/* isDetailed= */ false);
     }
 
-    /** Returns the numbers, with the details that only a report needs: where the requests waited, and the recorded facts. */
+    /** Returns the numbers, with the details that only a report needs: hit rates, where the requests waited, and the recorded facts. */
     ImpactTable detailedTable() {
-        return table(this::harm, this::facts);
+        return table(/* isDetailed= */ true);
     }
 
-    private ImpactTable table(
-            BiFunction<Row, List<Request>, @Nullable Harm> harm, Function<List<ImpactPeriod>, List<Fact>> facts) {
+    private ImpactTable table(boolean isDetailed) {
         if (metrics.ledger().all().isEmpty()) {
             return ImpactTable.NONE;
         }
-        List<ImpactPeriod> periods =
-                new ArrayList<>(rows().stream().map(row -> period(row, harm)).toList());
+        List<ImpactPeriod> periods = new ArrayList<>(
+                rows().stream().map(row -> period(row, isDetailed)).toList());
         played.faults().executed().stream()
                 .filter(fault ->
                         played.faults().withoutEffect().containsKey(fault.id()) && fault.at() < played.endedAt())
-                .forEach(fault -> periods.add(
-                        ImpactPeriod.withoutEffect(fault, new FaultLabels(played).at(fault.at() - 1, List.of(fault)))));
+                .forEach(fault -> periods.add(ImpactPeriod.withoutEffect(fault, labels.of(fault))));
         periods.sort(Comparator.comparingLong(ImpactPeriod::from));
         return new ImpactTable(
-                operation, periods, metrics.atLeastFrom(), List.copyOf(openOutages), slowFrom, facts.apply(periods));
+                operation,
+                periods,
+                metrics.atLeastFrom(),
+                List.copyOf(openOutages),
+                slowFrom,
+                isDetailed ? facts(periods) : List.of());
     }
 
     /** Returns the time without a fault, and then the stretches. The former includes each harmless stretch that follows a fault's end. */
@@ -131,7 +146,12 @@ public final class FaultImpact {
         List<List<Request>> divided = stretches.divide(metrics.ledger().all());
         List<Row> rows = new ArrayList<>();
         for (Stretch stretch : stretches.all) {
-            rows.add(new Row(stretch, divided.get(rows.size()), new ArrayList<>(), new TreeMap<>()));
+            rows.add(new Row(
+                    stretch,
+                    new ArrayList<>(List.of(stretch)),
+                    divided.get(rows.size()),
+                    new ArrayList<>(),
+                    new TreeMap<>()));
         }
         metrics.noticeableOutages()
                 .forEach(outage -> rows.get(indexOf(outage)).outages().add(outage));
@@ -150,6 +170,7 @@ public final class FaultImpact {
                     && row.zoneOutages().isEmpty()
                     && row.requests().stream().noneMatch(this::isHarmed)) {
                 kept.get(0).requests().addAll(row.requests());
+                kept.get(0).joined().add(row.stretch());
             } else {
                 kept.add(row);
             }
@@ -174,7 +195,7 @@ public final class FaultImpact {
                         || request.sentAt() - request.dueAt() >= slowFrom);
     }
 
-    private ImpactPeriod period(Row row, BiFunction<Row, List<Request>, @Nullable Harm> harm) {
+    private ImpactPeriod period(Row row, boolean isDetailed) {
         RequestLedger ledger = metrics.ledger().with(row.requests());
         List<ExecutedFault> faults = row.faults();
         long from = row.stretch().from();
@@ -189,7 +210,7 @@ public final class FaultImpact {
                 faults.stream().map(ExecutedFault::id).toList(),
                 kinds(faults.stream()),
                 kinds(row.stretch().active().stream().filter(fault -> fault.at() < from)),
-                new FaultLabels(played).at(from, faults),
+                labels.at(from, faults),
                 from,
                 until == Long.MAX_VALUE ? null : until,
                 faults.isEmpty()
@@ -205,7 +226,9 @@ public final class FaultImpact {
                 faults.isEmpty() ? null : recovery(row, harmed),
                 parts(row, outage, ledger),
                 row.zoneOutages(),
-                harm.apply(row, harmed));
+                faults.isEmpty() ? Map.of() : successions(row),
+                isDetailed ? hitRate(row) : null,
+                isDetailed ? harm(row, harmed) : null);
     }
 
     /**
@@ -279,21 +302,51 @@ public final class FaultImpact {
                 .toList();
     }
 
-    /** Returns the system's facts of the whole run, and what else was recorded while requests failed or were slow. */
+    /** Returns the facts of the whole run, and what else was recorded while requests failed or were slow. */
     private List<Fact> facts(List<ImpactPeriod> periods) {
-
-        RecordedFacts system = played.systemFacts();
-        BiFunction<Long, Long, Stream<Fact>> roles = played.roles().terms().facts(metrics.faults());
-        Set<Fact> facts = new LinkedHashSet<>(system.facts().get());
-        for (ImpactPeriod period : periods) {
-            Harm harm = period.harm();
-            if (harm != null) {
-                roles.apply(period.start(harm), harm.end()).forEach(facts::add);
-                Stream.ofNullable(system.further().between(harm.first(), harm.end()))
-                        .forEach(reason -> facts.add(new Fact(harm.first(), harm.end(), reason)));
-            }
-        }
+        RecordedFacts recorded = played.facts();
+        Set<Fact> facts = new LinkedHashSet<>(recorded.facts().during(0, Long.MAX_VALUE));
+        periods.stream()
+                .flatMap(period -> Stream.ofNullable(period.harm()))
+                .forEach(harm -> Stream.ofNullable(recorded.further().between(harm.first(), harm.end()))
+                        .forEach(reason -> facts.add(new Fact(harm.first(), harm.end(), reason))));
         return facts.stream().sorted(Comparator.comparingLong(Fact::from)).toList();
+    }
+
+    /** Returns the time from a row's start until the next term of each role whose term ended in that row. */
+    private Map<String, Measured> successions(Row row) {
+        long from = row.stretch().from();
+        Map<String, Measured> times = new LinkedHashMap<>();
+        for (String role : played.roles().isOneGroup() ? SUCCEEDED_ROLES : List.of(HOLDER)) {
+            played.roles()
+                    .terms()
+                    .succession(role, from)
+                    .filter(term -> term.at() < row.stretch().until() && (!role.equals(HOLDER) || wasHit(term, row)))
+                    .map(Succession::successorFrom)
+                    .ifPresent(next -> times.put(
+                            role, new Measured(Math.min(next, played.endedAt()) - from, next > played.endedAt())));
+        }
+        return times;
+    }
+
+    /** A lock changes hands all the time, so only a holder that a new fault hit counts. */
+    private static boolean wasHit(Succession term, Row row) {
+        return term.termFrom() <= row.stretch().from()
+                && row.stretch().active().stream()
+                        .filter(fault -> fault.at() == row.stretch().from())
+                        .flatMap(fault -> fault.nodes().stream())
+                        .anyMatch(node -> node.name().equals(term.node()));
+    }
+
+    private @Nullable String hitRate(Row row) {
+        long warmUp = metrics.ledger().from();
+        return row.joined().stream()
+                .map(stretch ->
+                        Lookups.between(played, Math.max(warmUp, stretch.from()), Math.max(warmUp, stretch.until())))
+                .reduce(Lookups::plus)
+                .flatMap(Lookups::hitRate)
+                .map(MetricKind.Unit.PERCENT::rounded)
+                .orElse(null);
     }
 
     private Measured length(Outage outage, MeasuredRequests seenBy) {
@@ -310,7 +363,7 @@ public final class FaultImpact {
 
     private @Nullable Measured p99(RequestLedger ledger) {
         List<Request> timed = MetricValues.timed(ledger, f);
-        if (timed.isEmpty()) {
+        if (timed.isEmpty() || ledger.counts().due() == 0) {
             return null;
         }
         long p99 = LatencyDistribution.of(timed).quantile(0.99);

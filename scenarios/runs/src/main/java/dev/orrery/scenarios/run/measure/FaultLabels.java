@@ -2,39 +2,80 @@ package dev.orrery.scenarios.run.measure;
 
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.ExecutedFault;
+import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.LinkFault;
 import dev.orrery.sim.fault.Links;
-import dev.orrery.sim.fault.NetworkFault;
+import dev.orrery.sim.fault.NetworkFault.Partition;
+import dev.orrery.sim.fault.NetworkFault.Partition.Shape;
+import dev.orrery.sim.fault.Target;
+import dev.orrery.sim.node.NodeId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The short descriptions of faults, such as {@code partition n1 (leader) + kill n2}. */
-record FaultLabels(PlayedRun played) {
+/** The short descriptions of faults as the scenario states them, such as {@code partition zone a + kill n2 (leader)}. */
+final class FaultLabels {
     private static final int MAX_NAMES = 3;
 
-    /** The length from which a label lists further kinds of fault without their targets. */
-    private static final int MAX_LABEL = 50;
+    /** The length from which a label only counts the faults that started earlier. */
+    private static final int MAX_LABEL = 32;
+
+    private static final String ALL_SERVERS = "all servers";
+
+    private final PlayedRun played;
+
+    /** By ID, each executed fault with the target that the scenario states. */
+    private final Map<String, Fault> written = new TreeMap<>();
+
+    FaultLabels(PlayedRun played) {
+        this.played = played;
+        for (ExecutedFault fault : played.faults().executed()) {
+            written.put(fault.id(), played.faults().written().get(written.size()));
+        }
+    }
+
+    /** Describes one fault. */
+    String of(ExecutedFault fault) {
+        return at(fault.at() - 1, List.of(fault));
+    }
 
     /** Describes the faults that are active at a virtual time in nanoseconds, and then those that have ended by then. */
     String at(long time, List<ExecutedFault> faults) {
+        String full = label(time, faults);
+        long last = faults.stream().mapToLong(ExecutedFault::at).max().orElse(0);
+        List<ExecutedFault> latest =
+                faults.stream().filter(fault -> fault.at() == last).toList();
+        return full.length() <= MAX_LABEL || latest.size() == faults.size()
+                ? full
+                : label(time, latest) + " + " + (faults.size() - latest.size()) + " earlier";
+    }
+
+    private String label(long time, List<ExecutedFault> faults) {
         Map<String, List<ExecutedFault>> byKind = faults.stream()
                 .collect(Collectors.groupingBy(
-                        fault -> (fault.activeUntil() <= time ? ImpactPeriod.AFTER : "")
-                                + fault.planned().fault().kind(),
+                        fault -> (fault.activeUntil() <= time ? ImpactPeriod.AFTER : "") + kind(fault),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        StringJoiner label = new StringJoiner(" + ");
-        byKind.forEach((kind, same) -> {
-            String words = (kind + " " + targets(same)).strip()
-                    + (same.stream().allMatch(this::sparesClients) ? " between servers" : "");
-            label.add(label.length() > 0 && label.length() + words.length() > MAX_LABEL ? kind : words);
-        });
-        return faults.isEmpty() ? ImpactPeriod.NO_FAULT : label.toString();
+        StringJoiner label = new StringJoiner(" + ").setEmptyValue(ImpactPeriod.NO_FAULT);
+        byKind.forEach((kind, same) -> label.add((kind + " " + targets(same)).strip()));
+        return label.toString();
+    }
+
+    /** Returns the kind, with the direction of a one-way partition. */
+    private static String kind(ExecutedFault fault) {
+        String direction = FaultReport.direction(fault.planned().fault());
+        return fault.planned().fault().kind() + (direction == null ? "" : " " + direction);
     }
 
     /** Returns whether a fault impairs only links between servers, which is the default. */
@@ -45,36 +86,57 @@ record FaultLabels(PlayedRun played) {
                 && Collections.disjoint(fault.nodes(), played.clients().ids());
     }
 
-    /** Lists the nodes that faults hit, each with the exclusive role that it had then. */
     private String targets(List<ExecutedFault> faults) {
-        Map<String, Long> hitAt = new LinkedHashMap<>();
-        for (ExecutedFault fault : faults) {
-            List<List<String>> groups =
-                    fault.planned().fault().action() instanceof NetworkFault.Partition cut ? cut.groups() : List.of();
-            // A node on both sides of a partition loses no link.
-            fault.nodes().stream()
-                    .filter(node -> groups.size() != 2 || !groups.get(1).contains(node.name()))
-                    .forEach(node -> hitAt.putIfAbsent(node.name(), fault.at()));
+        String targets = Counted.first(
+                MAX_NAMES, faults.stream().flatMap(this::targets).distinct().toList());
+        if (!faults.stream().allMatch(this::sparesClients)) {
+            return targets;
         }
-        return hitAt.size() > MAX_NAMES
-                ? hitAt.size() + " nodes"
-                : hitAt.entrySet().stream()
-                        .map(node -> node.getKey() + role(node.getKey(), node.getValue()))
-                        .collect(Collectors.joining(", "));
+        return targets.equals(ALL_SERVERS) ? "between " + targets : targets + " between servers";
     }
 
-    private String role(String node, long time) {
-        boolean isResource = played.scenario()
-                .system()
-                .resource()
-                .filter(resource -> resource.name().equals(node))
-                .isPresent();
-        return isResource
-                ? " (resource)"
-                : played.roles()
-                        .terms()
-                        .roleAt(node, time)
-                        .map(role -> " (" + role + ")")
-                        .orElse("");
+    /** Returns the zone or the shape that a fault names, or else the nodes that it hit. */
+    private Stream<String> targets(ExecutedFault fault) {
+        Fault stated = Objects.requireNonNull(written.get(fault.id()));
+        Target target = stated.target();
+        List<String> spared = List.of();
+        if (target.zone() != null && target.mode() == Target.Mode.ALL) {
+            return Stream.of("zone " + target.zone());
+        } else if (!target.selects()
+                && target.mode() == Target.Mode.ALL
+                && fault.nodes().size() > 1
+                && !(stated instanceof Partition)) {
+            return Stream.of(ALL_SERVERS);
+        } else if (stated instanceof Partition cut && cut.groups().size() == 2) {
+            // A node on both sides of a partition loses no link.
+            spared = cut.groups().get(1);
+        } else if (stated instanceof Partition cut
+                && cut.shape() != Shape.ISOLATE
+                && cut.groups().size() != 1
+                && !target.selects()) {
+            return Stream.of("(" + cut.shape().name().toLowerCase(Locale.ROOT).replace('_', '-') + ")");
+        }
+        List<NodeId> hit = new ArrayList<>(fault.nodes());
+        spared.forEach(name -> hit.removeIf(node -> node.name().equals(name)));
+        if (hit.size() <= MAX_NAMES) {
+            return hit.stream().map(node -> node.name() + role(node.name(), target, fault.at()));
+        }
+        long servers = hit.stream()
+                .filter(node -> !played.clients().ids().contains(node))
+                .count();
+        return Stream.of(servers == 0 ? Counted.of(hit.size(), "client") : Counted.of(servers, "server"));
+    }
+
+    /** Returns the role by which a node was selected, or else the exclusive role that it had at a time. */
+    private String role(String node, Target target, long time) {
+        return Optional.ofNullable(target.role())
+                .or(() -> played.scenario()
+                        .system()
+                        .resource()
+                        .filter(resource -> resource.name().equals(node))
+                        .map(resource -> "resource"))
+                .or(() -> played.roles().terms().roleAt(node, time))
+                .map(role -> " (" + role + ")")
+                .orElse("");
     }
 }

@@ -33,7 +33,10 @@ public final class FaultReport {
     /** Returns the executed faults, and the planned faults and named messages that did not occur. */
     static ExecutedPlan of(PlayedRun played) {
         FaultRecord faults = played.faults();
-        List<Step> steps = faults.executed().stream().map(FaultReport::step).toList();
+        FaultLabels labels = new FaultLabels(played);
+        List<Step> steps = faults.executed().stream()
+                .map(fault -> step(fault, labels.of(fault)))
+                .toList();
         List<String> never = new ArrayList<>(faults.neverFired());
 
         played.events().unsent().forEach(unsent -> never.add(neverSent(unsent, played)));
@@ -62,7 +65,7 @@ public final class FaultReport {
         return "no message " + unsent.name() + " was sent" + meant;
     }
 
-    private static Step step(ExecutedFault fault) {
+    private static Step step(ExecutedFault fault, String label) {
         return new Step(
                 fault.id(),
                 fault.at(),
@@ -70,10 +73,12 @@ public final class FaultReport {
                 fault.planned().fault().kind(),
                 fault.nodes().stream().map(NodeId::name).toList(),
                 direction(fault.planned().fault()),
-                fault.what());
+                fault.what(),
+                label);
     }
 
-    private static @Nullable String direction(Fault fault) {
+    /** Returns the direction of a one-way partition; otherwise null. */
+    static @Nullable String direction(Fault fault) {
         return fault instanceof Partition partition && partition.direction() != Direction.BOTH
                 ? partition.direction().name().toLowerCase(Locale.ROOT)
                 : null;

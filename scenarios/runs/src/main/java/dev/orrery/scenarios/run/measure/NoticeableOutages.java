@@ -6,7 +6,6 @@ import dev.orrery.scenarios.result.ImpactTable;
 import dev.orrery.scenarios.result.NodeReports.RoleChange;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
-import dev.orrery.scenarios.result.WaitShare;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.RecordedFacts;
@@ -26,8 +25,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /** The outages of a run that its users would notice, with the recorded facts around them. */
 final class NoticeableOutages {
@@ -38,7 +35,7 @@ final class NoticeableOutages {
 
     private final MeasuredRequests requests;
     private final PlayedRun played;
-    private final BiFunction<Long, Long, RecordedFacts> facts;
+    private final RecordedFacts facts;
     private final Spans<ExecutedFault> faults;
 
     /** By time, the ends of faults and the changes to exclusive roles. */
@@ -72,7 +69,7 @@ final class NoticeableOutages {
                             outage.to(),
                             "",
                             activeAt(outage.from()),
-                            reason(outage.from(), outage.to(), new RequestWaits(played).shares(waiting)),
+                            reason(outage.from(), outage.to()),
                             end(outage),
                             longest(waiting));
                 })
@@ -106,8 +103,8 @@ final class NoticeableOutages {
                     own.until(),
                     Math.min(counts.ok() > 0 ? 99 : 100, Overloads.percent(counts.missed(), counts.decided()))
                             + "% of the " + Counted.of(counts.decided(), "request"),
-                    activeAt(own.from()),
-                    reason(own.from(), own.until(), harm.waits()),
+                    period.faults(),
+                    reason(own.from(), own.until()),
                     harm.end() == requests.ledger().until() ? WITH_THE_RUN : "",
                     longest(own.only(Request::missed).due())));
         }
@@ -120,13 +117,8 @@ final class NoticeableOutages {
                 .toList();
     }
 
-    private String reason(long from, long to, List<WaitShare> waits) {
-        List<String> places = WaitShare.describe(waits);
-        return Objects.requireNonNullElse(
-                RecordedFacts.sentences(Stream.concat(
-                        Stream.ofNullable(facts.apply(from, to).between(from, to)),
-                        places.stream().map(place -> "requests waited " + place))),
-                "");
+    private String reason(long from, long to) {
+        return Objects.requireNonNullElse(facts.between(from, to), "");
     }
 
     /** Describes the last end of a fault, or the last change to an exclusive role, before the first response. */

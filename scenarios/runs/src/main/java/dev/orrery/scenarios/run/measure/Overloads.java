@@ -17,13 +17,13 @@ record Overloads(PlayedRun played) {
     /** The percentage of a run for which a server must be full to count as overloaded. */
     private static final int OVERLOADED_PERCENT = 10;
 
-    /** Describes the servers that lost messages or were full for much of the run; empty if there were none. */
+    /** Describes the servers that were full for much of the run; empty if there were none. */
     String inRun() {
         List<String> names = new ArrayList<>();
         int queue = 0;
         for (Map.Entry<NodeId, CpuUsage> server : played.system().cpus().entrySet()) {
             CpuUsage usage = server.getValue();
-            if (usage.lostMessages() > 0 || 100 * full(usage) >= OVERLOADED_PERCENT * played.endedAt()) {
+            if (100 * full(usage) >= OVERLOADED_PERCENT * played.endedAt()) {
                 names.add(server.getKey().name());
                 queue = Math.max(queue, usage.longestQueue());
             }

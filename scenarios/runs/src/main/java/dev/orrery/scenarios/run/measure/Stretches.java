@@ -13,8 +13,11 @@ final class Stretches {
     /** The stretches in the order of time. The first is before all faults, and is empty if a fault starts with the run. */
     final List<Stretch> all = new ArrayList<>();
 
-    /** The indices of the stretches that a lasting fault started. */
+    /** The indices of the stretches that a fault started. */
     private final List<Integer> starts = new ArrayList<>();
+
+    /** The indices of the stretches that a lasting fault started. */
+    private final List<Integer> lastingStarts = new ArrayList<>();
 
     /**
      * A time in which no fault starts or ends.
@@ -42,27 +45,42 @@ final class Stretches {
             }
             List<ExecutedFault> ended =
                     active.stream().filter(fault -> fault.activeUntil() <= time).toList();
-            active.removeIf(fault -> fault.activeUntil() <= time);
             if (active.stream().anyMatch(fault -> fault.at() == time)) {
                 starts.add(all.size());
+            }
+            active.removeIf(fault -> fault.activeUntil() <= time);
+            if (active.stream().anyMatch(fault -> fault.at() == time)) {
+                lastingStarts.add(all.size());
             }
             all.add(new Stretch(from, cuts.tailSet(from, false).first(), List.copyOf(active), ended));
         }
     }
 
-    /** Returns the index of the stretch in which a request was due, unless a lasting fault started in the first half of its wait or timeout. */
+    /**
+     * Returns the index of the stretch in which a request was due, unless a lasting fault started in the first half of its wait or timeout.
+     * A fault can also end a request, so the whole wait counts if the request failed before its timeout.
+     */
     int of(Request request) {
-        return of(request.dueAt(), request.dueAt() + Math.min(request.latency(), request.timeout()) / 2);
+        long wait = Math.min(request.latency(), request.timeout());
+        return of(
+                lastingStarts,
+                request.dueAt(),
+                request.dueAt() + (request.missed() && wait < request.timeout() ? wait : wait / 2));
     }
 
-    /** Returns the index of the stretch in which the latest lasting fault of a period started, or else in which the period starts. */
+    /** Returns the index of the stretch in which the latest fault of a period started, or else in which the period starts. */
     int of(long from, long to) {
+        return of(starts, from, to);
+    }
+
+    private int of(List<Integer> candidates, long from, long to) {
         int index = Bisection.first(all.size(), i -> all.get(i).until() > from);
         if (all.get(index).until() > to) {
             return index;
         }
-        int started = Bisection.first(starts.size(), i -> all.get(starts.get(i)).from() > to);
-        return started == 0 ? index : Math.max(index, starts.get(started - 1));
+        int started = Bisection.first(
+                candidates.size(), i -> all.get(candidates.get(i)).from() > to);
+        return started == 0 ? index : Math.max(index, candidates.get(started - 1));
     }
 
     /** Returns the requests of each stretch, in their original order. */

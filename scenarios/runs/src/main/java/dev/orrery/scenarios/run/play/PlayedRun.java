@@ -6,12 +6,11 @@ import dev.orrery.sim.SimulationException;
 import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.check.StallReason;
-import dev.orrery.sim.collection.Spans;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.random.Seed;
 import java.util.Comparator;
-import java.util.function.BiFunction;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,24 +41,15 @@ public record PlayedRun(
         return clients.history();
     }
 
-    /** Returns what the system has recorded. If it gives no reason for a period, the processes that ended themselves are described. */
-    public RecordedFacts systemFacts() {
+    /** Returns what the system has recorded, and its leaders. If it gives no reason for a period, the processes that ended themselves are described. */
+    public RecordedFacts facts() {
         StallReason exits = new ExitReasons(programs.exits());
-        return new RecordedFacts(system.hooks()::facts, (from, to) -> {
+        List<Fact> facts = Stream.concat(system.hooks().facts().stream(), roles.terms().facts().stream())
+                .sorted(Comparator.comparingLong(Fact::from))
+                .toList();
+        return new RecordedFacts(facts, (from, to) -> {
             String reason = system.stallReason().between(from, to);
             return reason == null || reason.isEmpty() ? exits.between(from, to) : reason;
         });
-    }
-
-    /** Returns the facts by the start and end of a period: the system's facts, and the nodes with exclusive roles. */
-    public BiFunction<Long, Long, RecordedFacts> facts() {
-        RecordedFacts own = systemFacts();
-        Spans<Fact> recorded = new Spans<>(own.facts().get(), Fact::from, Fact::until);
-        BiFunction<Long, Long, Stream<Fact>> terms = roles.terms().facts(faults.effective());
-        return (from, to) -> new RecordedFacts(
-                () -> Stream.concat(recorded.during(from, to).stream(), terms.apply(from, to))
-                        .sorted(Comparator.comparingLong(Fact::from))
-                        .toList(),
-                own.further());
     }
 }
