@@ -1,8 +1,11 @@
 package dev.orrery.scenarios.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.scenarios.folder.Fingerprint;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.run.Subject;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.apache.spark.SparkException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -57,6 +61,7 @@ final class SparkEngineTest {
     @AfterEach
     void forgetSettings() {
         System.clearProperty("spark.executor.extraClassPath");
+        System.clearProperty("spark.driver.maxResultSize");
     }
 
     @Test
@@ -70,9 +75,17 @@ final class SparkEngineTest {
         assertSameAsLocally("local-cluster[2,1,1024]");
     }
 
-    private static void assertSameAsLocally(String master) throws Exception {
+    @Test
+    void abortedJobIsAnOrdinaryError() throws IOException {
+        System.setProperty("spark.driver.maxResultSize", "1");
         Subject subject = subject();
-        SweepPlan plan = new SweepPlan(
+        UsageException error = assertThrows(
+                UsageException.class, () -> new SparkEngine().run(subject, plan(subject), "local[2]", SEEDS_A_TASK));
+        assertInstanceOf(SparkException.class, error.getCause());
+    }
+
+    private static SweepPlan plan(Subject subject) {
+        return new SweepPlan(
                 subject.scenario().name(),
                 List.of(),
                 new Fingerprint("test", subject.sha256(), Map.of()),
@@ -81,6 +94,11 @@ final class SparkEngineTest {
                 SeedRange.parse("22"),
                 1,
                 1);
+    }
+
+    private static void assertSameAsLocally(String master) throws Exception {
+        Subject subject = subject();
+        SweepPlan plan = plan(subject);
         Part locally = Sweep.run(subject, plan, new Sweep.Limits(1, false, Long.MAX_VALUE), Sweep.Listener.NONE);
         Part onSpark = new SparkEngine().run(subject, plan, master, SEEDS_A_TASK);
         assertEquals(PartFile.text(locally), PartFile.text(onSpark));

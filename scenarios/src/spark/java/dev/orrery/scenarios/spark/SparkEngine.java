@@ -9,8 +9,8 @@ import dev.orrery.scenarios.sweep.SweepEngine;
 import dev.orrery.scenarios.sweep.SweepPlan;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
+import org.apache.spark.SparkException;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +34,26 @@ public final class SparkEngine implements SweepEngine {
         }
         int tasks = (int) Math.min(MAX_TASKS, (plan.seeds().count() - 1) / seedsATask + 1);
         SparkTask task = new SparkTask(subject.text(), PartFile.text(Part.begin(plan)));
-        List<Integer> numbers = IntStream.rangeClosed(1, tasks).boxed().toList();
-        try (JavaSparkContext spark = new JavaSparkContext(conf)) {
-            Stream<Part> parts =
-                    spark.parallelize(numbers, tasks).map(number -> task.run(number, tasks)).collect().stream()
-                            .map(PartFile::read);
-            return Merge.of(parts.toList());
+        try {
+            return Merge.of(
+                    collect(conf, task, tasks).stream().map(PartFile::read).toList());
         } catch (UsageException lost) {
             throw new IllegalStateException("Spark has lost a part of the sweep", lost);
+        } catch (SparkException stopped) {
+            // The other lines are the stack trace of a task, which Spark has already logged.
+            String reason =
+                    String.valueOf(stopped.getMessage()).lines().findFirst().orElse("");
+            throw new UsageException("Spark did not finish the sweep: " + reason, stopped);
+        }
+    }
+
+    /** Runs the job. Spark is written in Scala, so its methods do not declare their exception. */
+    private static List<String> collect(SparkConf conf, SparkTask task, int tasks) throws SparkException {
+        List<Integer> numbers = IntStream.rangeClosed(1, tasks).boxed().toList();
+        try (JavaSparkContext spark = new JavaSparkContext(conf)) {
+            return spark.parallelize(numbers, tasks)
+                    .map(number -> task.run(number, tasks))
+                    .collect();
         }
     }
 }

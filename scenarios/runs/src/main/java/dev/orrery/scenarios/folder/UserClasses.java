@@ -6,6 +6,8 @@ import dev.orrery.scenarios.run.observe.Project;
 import dev.orrery.sim.check.Check;
 import java.io.File;
 import java.io.IOException;
+import java.net.URLClassLoader;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
@@ -17,6 +19,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
@@ -30,9 +33,21 @@ final class UserClasses {
 
     /** The checksum for this JVM, computed on first use. A later change of the files does not change the loaded classes. */
     static final class Loaded {
-        static final String CHECKSUM = checksum(System.getProperty("java.class.path", ""));
+        static final String CHECKSUM = checksum(classPath(Thread.currentThread().getContextClassLoader()));
 
         private Loaded() {}
+    }
+
+    /** Returns where a loader finds systems and checks. A launcher such as spark-submit keeps them out of the JVM's class path. */
+    static String classPath(ClassLoader loader) {
+        if (!(loader instanceof URLClassLoader launcher)) {
+            return System.getProperty("java.class.path", "");
+        }
+        return Stream.of(launcher.getURLs())
+                .filter(url -> url.getProtocol().equals("file"))
+                .map(url -> new File(URLDecoder.decode(url.getPath().replace("+", "%2B"), StandardCharsets.UTF_8))
+                        .getPath())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     static boolean areUsedBy(Scenario scenario) {

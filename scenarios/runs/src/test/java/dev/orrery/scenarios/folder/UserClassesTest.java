@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +27,16 @@ final class UserClassesTest {
     @Test
     void changedClassChangesTheChecksum() throws IOException {
         assertNotEquals(checksumOfDirectory("correct"), checksumOfDirectory("broken"));
+    }
+
+    @Test
+    void classesOfALaunchersLoaderCountInsteadOfTheClassPath() throws IOException {
+        Path classes = Files.createDirectories(directory.resolve("a b+c/shop"));
+        Files.writeString(classes.resolve("Store.class"), "correct");
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {directory.resolve("a b+c").toUri().toURL()})) {
+            assertEquals(checksumOfDirectory("correct"), UserClasses.checksum(UserClasses.classPath(loader)));
+        }
     }
 
     @Test
