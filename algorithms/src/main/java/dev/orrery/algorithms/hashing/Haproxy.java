@@ -2,6 +2,7 @@ package dev.orrery.algorithms.hashing;
 
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +20,10 @@ import java.util.stream.IntStream;
  * <p>Source: HAProxy 2.6, {@code lb_chash.c}, {@code lb_map.c} and {@code backend.c}.
  */
 public final class Haproxy {
+    /** The key for a URL parameter with an empty value. HAProxy hashes that value, whereas an empty key means that there is none. */
+    public static final String EMPTY_VALUE = "(empty value)";
+
+    private static final byte[] EMPTY_VALUE_BYTES = EMPTY_VALUE.getBytes(StandardCharsets.US_ASCII);
     private static final int MAX_WEIGHT = 256;
     private static final int POINTS_PER_WEIGHT = 16;
 
@@ -64,6 +69,11 @@ public final class Haproxy {
     /** Creates the placement of {@code hash-type map-based}. */
     public static Placement mapBased(ServerList servers, ToIntFunction<byte[]> function) {
         return new MapBased(servers, function);
+    }
+
+    /** Returns the bytes that are hashed for a key. */
+    static byte[] hashed(byte[] key) {
+        return Arrays.equals(key, EMPTY_VALUE_BYTES) ? new byte[0] : key;
     }
 
     /** Applies the {@code avalanche} modifier: Jenkins's six-shift integer hash, multiplied by a prime. */

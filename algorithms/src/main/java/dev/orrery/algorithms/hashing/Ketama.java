@@ -6,11 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 /**
- * Ketama: the hash ring of memcached clients, with the same points as a {@link KetamaClient}. It uses MD5, and 160 points for a
- * server of average weight.
+ * Ketama: the hash ring of memcached clients, with the same points as a {@link KetamaClient}. Most clients use MD5, and 160
+ * points for a server of average weight.
  *
  * <p>The number of points of a server depends on all weights and on the number of servers, and is computed in single precision.
  * So with unequal weights, a server that joins or leaves also moves keys between others.
@@ -21,11 +22,15 @@ public final class Ketama extends CirclePlacement {
     /** A digest that is never used but only cloned, which is faster than looking up the provider for each key. */
     private static final MessageDigest MD5 = findMd5();
 
-    private final KetamaClient client;
+    private static final int POINTS_PER_DIGEST = 4;
 
-    private Ketama(Members members, KetamaClient client, Circle circle) {
+    private final KetamaClient client;
+    private final ToLongFunction<byte[]> function;
+
+    private Ketama(Members members, KetamaClient client, ToLongFunction<byte[]> function, Circle circle) {
         super(members, circle);
         this.client = client;
+        this.function = function;
     }
 
     /** Creates the ring of {@link KetamaClient#LIBKETAMA}. */
@@ -41,8 +46,15 @@ public final class Ketama extends CirclePlacement {
      *     client without weights, or if there are more than 2<sup>20</sup> members
      */
     public static Ketama of(Members members, KetamaClient client) {
+        boolean isUnweighted = client == KetamaClient.LIBMEMCACHED_UNWEIGHTED;
+        return of(members, client, isUnweighted ? TwemproxyHash.ONE_AT_A_TIME::of : HashFunction.MD5::of);
+    }
+
+    /** Creates a ring whose keys have the lower 32 bits of a hash. Without weights, libmemcached uses it for the points too. */
+    static Ketama of(Members members, KetamaClient client, ToLongFunction<byte[]> function) {
         Circle.checkOwners(members.size());
-        if (client == KetamaClient.LIBMEMCACHED_UNWEIGHTED) {
+        boolean isUnweighted = client == KetamaClient.LIBMEMCACHED_UNWEIGHTED;
+        if (isUnweighted) {
             members.requireEqualWeights(client.toString());
         }
         double total = members.weight();
@@ -51,7 +63,8 @@ public final class Ketama extends CirclePlacement {
         for (int i = 0; i < members.size(); i++) {
             Member member = members.get(i);
             int digests = client.digests(member.weight(), total, members.size());
-            for (long point : points(client.label(member.name()), digests, client.pointsOfDigest())) {
+            String label = client.label(member.name());
+            for (long point : isUnweighted ? hashes(label, digests, function) : points(label, digests)) {
                 points.add(Circle.point(point, i));
                 size++;
             }
@@ -60,16 +73,22 @@ public final class Ketama extends CirclePlacement {
             throw new IllegalArgumentException("the sum of the weights, " + total
                     + ", is out of range: ketama computes in single precision, so no node would have a point");
         }
-        return new Ketama(members, client, Circle.of(points.build().toArray()));
+        return new Ketama(members, client, function, Circle.of(points.build().toArray()));
     }
 
-    static long[] points(String label, int digests, int pointsOfDigest) {
+    private static long[] hashes(String label, int count, ToLongFunction<byte[]> function) {
+        return LongStream.range(0, count)
+                .map(i -> function.applyAsLong((label + "-" + i).getBytes(StandardCharsets.UTF_8)) << Integer.SIZE)
+                .toArray();
+    }
+
+    static long[] points(String label, int digests) {
         MessageDigest md5 = newMd5();
-        long[] points = new long[digests * pointsOfDigest];
+        long[] points = new long[digests * POINTS_PER_DIGEST];
         for (int i = 0; i < digests; i++) {
             byte[] digest = md5.digest((label + "-" + i).getBytes(StandardCharsets.UTF_8));
-            for (int part = 0; part < pointsOfDigest; part++) {
-                points[i * pointsOfDigest + part] = number(digest, part);
+            for (int part = 0; part < POINTS_PER_DIGEST; part++) {
+                points[i * POINTS_PER_DIGEST + part] = number(digest, part);
             }
         }
         return points;
@@ -102,15 +121,15 @@ public final class Ketama extends CirclePlacement {
         }
     }
 
-    /** Returns the first four bytes of the key's MD5 in the upper half, since points have 32 bits. */
+    /** Returns the key's hash in the upper half, since points have 32 bits. */
     @Override
     public long hash(byte[] key) {
-        return md5(key);
+        return function.applyAsLong(key) << Integer.SIZE;
     }
 
     @Override
     public Ketama with(Members next) {
-        return of(next, client);
+        return of(next, client, function);
     }
 
     /** The points as 32-bit numbers, in ascending order. */

@@ -28,7 +28,7 @@ public enum KetamaClient {
         }
     },
 
-    /** libmemcached with {@code MEMCACHED_BEHAVIOR_KETAMA} only, and MD5: 100 points per server, each from its own digest. */
+    /** libmemcached with {@code MEMCACHED_BEHAVIOR_KETAMA} only: 100 points per server, each from its own hash. */
     LIBMEMCACHED_UNWEIGHTED {
         @Override
         String label(String server) {
@@ -38,11 +38,6 @@ public enum KetamaClient {
         @Override
         int digests(double weight, double total, int servers) {
             return 100;
-        }
-
-        @Override
-        int pointsOfDigest() {
-            return 1;
         }
     },
 
@@ -64,11 +59,6 @@ public enum KetamaClient {
 
     /** Returns the number of digests from which a server's points are taken. */
     abstract int digests(double weight, double total, int servers);
-
-    /** The number of points per digest. */
-    int pointsOfDigest() {
-        return 4;
-    }
 
     private static float share(double weight, double total) {
         return (float) weight / (float) total;

@@ -22,9 +22,9 @@ public final class Nginx {
 
     private Nginx() {}
 
-    /** Creates the placement of {@code hash KEY consistent}. */
+    /** Creates the placement of {@code hash KEY consistent}. The lines of a repeated server have the same points. */
     public static Placement consistent(ServerList servers) {
-        return new Consistent(servers);
+        return new Consistent(servers.distinct());
     }
 
     /** Creates the placement of {@code hash KEY}. */

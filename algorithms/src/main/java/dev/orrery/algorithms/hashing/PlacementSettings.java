@@ -143,6 +143,12 @@ public record PlacementSettings(
         if (algorithm == Algorithm.KAFKA) {
             return Kafka.of(members, function(method.equals("librdkafka") ? HashFunction.CRC32 : HashFunction.MURMUR2));
         }
+        if (algorithm == Algorithm.KETAMA) {
+            KetamaClient client = named(method, KetamaClient.values(), KetamaClient.LIBKETAMA);
+            return hash.isEmpty()
+                    ? Ketama.of(members, client)
+                    : Ketama.of(members, client, function(HashFunction.MD5)::of);
+        }
         Placement placement = withDefaultHash(members);
         return hash.isEmpty() ? placement : function(HashFunction.XXH64).applyTo(placement);
     }
@@ -152,9 +158,6 @@ public record PlacementSettings(
     }
 
     private Placement withDefaultHash(Members members) {
-        if (algorithm == Algorithm.KETAMA) {
-            return Ketama.of(members, named(method, KetamaClient.values(), KetamaClient.LIBKETAMA));
-        }
         if (method.equals("given")) {
             return algorithm.placeAsGiven(members);
         }
@@ -167,7 +170,8 @@ public record PlacementSettings(
         String chosen = hash.isEmpty() ? fallback : hash;
         String name = chosen.replace(AVALANCHE, "");
         Haproxy.Hash function = name.equals(SOURCE) ? null : named(name, Haproxy.Hash.values(), Haproxy.Hash.SDBM);
-        ToIntFunction<byte[]> plain = function == null ? Haproxy::source : key -> function.of(part.apply(key));
+        ToIntFunction<byte[]> plain =
+                function == null ? Haproxy::source : key -> function.of(Haproxy.hashed(part.apply(key)));
         return chosen.endsWith(AVALANCHE) ? key -> Haproxy.avalanche(plain.applyAsInt(key)) : plain;
     }
 }

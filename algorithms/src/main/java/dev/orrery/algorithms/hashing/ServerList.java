@@ -3,9 +3,12 @@ package dev.orrery.algorithms.hashing;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** The servers of a load balancer, in configuration order. The servers that are up are the members. Immutable. */
@@ -23,21 +26,24 @@ public final class ServerList {
         this.servers = List.copyOf(servers);
         this.members = members;
         memberAt = servers.stream()
-                .mapToInt(server -> members.indexOf(server.name()))
+                .mapToInt(server -> server.up() ? members.indexOf(server.name()) : -1)
                 .toArray();
     }
 
     /**
-     * Creates a list of servers with distinct names.
+     * Creates a list of servers. As in nginx, a name may be repeated, and its member then has the sum of the weights.
      *
      * @throws IllegalArgumentException if no server is up
      */
     public static ServerList of(List<Server> servers) {
-        List<Member> members = servers.stream()
+        Map<String, Member> members = new LinkedHashMap<>();
+        servers.stream()
                 .filter(Server::up)
-                .map(server -> new Member(server.name(), server.weight()))
-                .toList();
-        return new ServerList(servers, Members.of(0, members));
+                .forEach(server -> members.merge(
+                        server.name(),
+                        new Member(server.name(), server.weight()),
+                        (first, next) -> new Member(first.name(), first.weight() + next.weight())));
+        return new ServerList(servers, Members.of(0, members.values()));
     }
 
     /**
@@ -66,11 +72,31 @@ public final class ServerList {
         return members;
     }
 
-    /** Returns the list after an edit of the configuration. Servers keep their IDs, and servers that are down stay in place. */
+    /** Returns a list in which each name occurs once, with its highest weight. It is up if any of its lines is. */
+    ServerList distinct() {
+        Map<String, Server> merged = new LinkedHashMap<>();
+        servers.forEach(server -> merged.merge(
+                server.name(),
+                server,
+                (first, next) ->
+                        new Server(first.name(), Math.max(first.weight(), next.weight()), first.up() || next.up())));
+        return merged.size() == size() ? this : of(List.copyOf(merged.values()));
+    }
+
+    /**
+     * Returns the list after an edit of the configuration. Servers keep their IDs, and servers that are down stay in place. So do
+     * the lines of a repeated server, which share a change of its weight.
+     */
     ServerList with(Members next) {
         Map<String, Server> known = new TreeMap<>();
-        servers.forEach(server -> known.put(server.name(), server));
+        Set<String> repeated = new TreeSet<>();
+        for (Server server : servers) {
+            if (known.put(server.name(), server) != null && members.indexOf(server.name()) >= 0) {
+                repeated.add(server.name());
+            }
+        }
         Iterator<Server> listed = of(next).servers.stream()
+                .filter(server -> !repeated.contains(server.name()))
                 .map(server -> {
                     Server old = known.getOrDefault(server.name(), server);
                     return new Server(server.name(), server.weight(), true, old.id(), old.named());
@@ -78,7 +104,12 @@ public final class ServerList {
                 .iterator();
         List<Server> edited = new ArrayList<>();
         for (Server server : servers) {
-            if (next.indexOf(server.name()) >= 0) {
+            int index = next.indexOf(server.name());
+            if (index >= 0 && repeated.contains(server.name())) {
+                double factor = next.get(index).weight()
+                        / members.get(members.indexOf(server.name())).weight();
+                edited.add(new Server(server.name(), (int) Math.ceil(factor * server.weight()), server.up()));
+            } else if (index >= 0 && listed.hasNext()) {
                 edited.add(listed.next());
             } else if (!server.up()) {
                 edited.add(server);
@@ -96,7 +127,7 @@ public final class ServerList {
         }
         List<Server> marked = new ArrayList<>();
         for (Server server : servers) {
-            boolean up = left.indexOf(server.name()) >= 0;
+            boolean up = server.up() && left.indexOf(server.name()) >= 0;
             marked.add(new Server(server.name(), server.weight(), up, server.id(), server.named()));
         }
         return new ServerList(marked, left);

@@ -69,7 +69,7 @@ public final class Twemproxy extends Balancer {
         for (int owner = 0; owner < sorted.length; owner++) {
             Server server = servers.get(sorted[owner]);
             int digests = (int) (server.weight() / total * POINTS_PER_SERVER / 4 * sorted.length);
-            for (long point : Ketama.points(label(server), digests, 4)) {
+            for (long point : Ketama.points(label(server), digests)) {
                 points.add(Circle.point(point, owner));
             }
         }
