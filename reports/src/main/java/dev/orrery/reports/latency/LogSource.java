@@ -71,6 +71,9 @@ public record LogSource(
         }
         Optional.ofNullable(log.durationDoubt()).ifPresent(notes::add);
         Optional.ofNullable(log.statusDoubt()).ifPresent(notes::add);
+        if (log.clock().hidesPeriod()) {
+            notes.add(String.valueOf(log.clock().rounding()));
+        }
         if (log.clock().hasCoarseDurations()) {
             notes.add("the durations are in whole seconds, so each may be off by a second");
         }
@@ -83,7 +86,7 @@ public record LogSource(
                 ControlCharacters.escape(name),
                 log.description(),
                 log.clock().description(),
-                log.clock().hasDates(),
+                log.clock().hasDates() && !log.clock().hidesPeriod(),
                 log.clock().zone(),
                 log.clock().resolution(),
                 log.hasAllFailures() && log.emptyTransactions() == 0 && log.statusDoubt() == null,

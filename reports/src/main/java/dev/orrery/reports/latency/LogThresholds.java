@@ -63,8 +63,8 @@ public final class LogThresholds {
                     Verdict.INCONCLUSIVE);
         }
         MetricKind measure = threshold.metric().kind();
-        if (!log.hasTimes && !measure.isLatency()) {
-            return result(threshold, "the file has only latencies", Verdict.INCONCLUSIVE);
+        if (!log.hasTimes && measure == MetricKind.THROUGHPUT) {
+            return result(threshold, "a rate needs exact timestamps", Verdict.INCONCLUSIVE);
         }
         RequestCounts counts = threshold.metric().name().endsWith(SERVER_ERRORS)
                 ? onlyServerErrors(group, threshold.metric().f(), log)

@@ -146,9 +146,7 @@ public final class RequestTable {
                     1, "found no timestamps in this " + log.format() + "; " + log.formatAdvice());
         }
         hasTimes &= log.has(LogField.START);
-        if (!sources.isEmpty() && !hasTimes) {
-            throw new InvalidLineException(1, "a file without timestamps cannot be merged; report it separately");
-        }
+        requireTimesToMerge();
         if (!sources.isEmpty() && sources.get(0).hasDates() != log.clock().hasDates()) {
             throw new InvalidLineException(
                     1, "only some files have dates, so they cannot be merged; report them separately");
@@ -171,6 +169,9 @@ public final class RequestTable {
                         parts.computeIfAbsent(part, unused -> new TimeSeries()).add(start, nanos));
             }
         }
+        if (log.clock().hidesPeriod()) {
+            forgetTimes();
+        }
         LongSummaryStatistics limits = log.period().crossedLimits().summaryStatistics();
         first = Math.min(first, limits.getMin());
         last = Math.max(last, limits.getMax());
@@ -187,6 +188,23 @@ public final class RequestTable {
                             + ". If it has another format, use --log-format");
         }
         endFile(source, before);
+    }
+
+    private void requireTimesToMerge() throws InvalidLineException {
+        if (!sources.isEmpty() && !hasTimes) {
+            throw new InvalidLineException(1, "a file without exact timestamps cannot be merged; report it separately");
+        }
+    }
+
+    /** Leaves the requests as a file without timestamps would have added them. */
+    private void forgetTimes() throws InvalidLineException {
+        hasTimes = false;
+        requireTimesToMerge();
+        Stream.of(blocks).forEach(block -> Arrays.fill(block.starts, 0));
+        first = 0;
+        last = Math.max(
+                0, IntStream.range(0, size).mapToLong(this::duration).max().orElse(0));
+        parts.clear();
     }
 
     /** Adds the operations of a history, as the rows that its CSV export would have. */

@@ -87,7 +87,7 @@ record LogComparisonRun(
         }
         if (!table.hasTimes()) {
             throw new UsageException(
-                    word + " has no timestamps, which a comparison needs; use orrery report on each file");
+                    word + " has no exact timestamps, which a comparison needs; use orrery report on each file");
         }
         return table;
     }

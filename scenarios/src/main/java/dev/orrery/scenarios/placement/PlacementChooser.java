@@ -118,6 +118,14 @@ public final class PlacementChooser {
         report(origin, group, choice, !reportsOwnPolicy(group));
         caveats = caveats(origin, group, choice);
         keyField = choice.keyField();
+        BalancerSettings settings = choice.settings();
+        // A report lists this among its assumptions.
+        if (!isReport
+                && settings != null
+                && settings.product() == Algorithm.HAPROXY
+                && settings.method().equals("consistent")) {
+            notes.add("assumed that " + BalancerSettings.HAPROXY_VERSIONS);
+        }
         assumed = requested == null && group.otherBalancing() != null;
         return choice;
     }

@@ -90,7 +90,7 @@ final class NodeFileTest {
             upstream u {~server a;                       | 1 | does not end with '}'
             upstream u {~server a weight=0;~}            | 2 | the weight must be an integer from 1
             upstream u {~include servers.conf;~}         | 2 | in another file
-            upstream u {~server a;~server a;~}           | 3 | a is already defined on line 2
+            backend u~server a x:1~server a x:2          | 3 | a is already defined on line 2
             upstream u {~server $BACKEND;~}              | 2 | contains a variable
             upstream u {~server a down;~}                | 1 | has no server that receives requests
             backend u~server a x:80 weight 300           | 2 | from 0 to 256

@@ -5,6 +5,7 @@ import static dev.orrery.reports.text.Format.times;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.keys.KeyCounts;
 import java.util.ArrayList;
@@ -115,8 +116,7 @@ record Findings(BalanceAnalysis analysis) {
         ChosenPlacement input = analysis.input;
         List<String> lines = new ArrayList<>(input.group().assumptions());
         if (input.algorithm() == Algorithm.HAPROXY && input.hasRing() && !input.assumed()) {
-            lines.add(
-                    "the ring is the same as in HAProxy 2.6; versions 3.0.0 and 3.2.0 build another ring, which was fixed in October 2025");
+            lines.add(BalancerSettings.HAPROXY_VERSIONS);
         }
         if (Arrays.stream(analysis.groups.hottest(10)).anyMatch(analysis::isKafkaNull)) {
             lines.add(

@@ -117,6 +117,10 @@ public final class PolicyComparison {
                     .map(node -> backend(node, List.of()))
                     .toList();
         }
+        if (servers.stream().map(each -> each.server().name()).distinct().count() < servers.size()) {
+            throw new IllegalArgumentException(
+                    "--simulate does not model a repeated server: use a copy of the file that lists each server once");
+        }
         if (servers.size() > MAX_SERVERS) {
             throw new IllegalArgumentException(
                     "--simulate supports at most " + MAX_SERVERS + " servers, not " + servers.size());

@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.KeyExpression;
 import dev.orrery.reports.nodes.NodeGroup;
@@ -16,7 +17,6 @@ import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.log.RequestReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,6 +24,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** A reader that takes from a key file what a configuration would hash: the right part of the requests for the right servers. */
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
+    private static final List<String> URL_FIELDS = List.of("url", "path", "target", "host-url");
 
     /**
      * The keys of a file, with what was detected and with the reasons why the real servers may get other requests.
@@ -48,6 +51,7 @@ public final class TrafficReader {
             boolean confirmsPlacement,
             Map<String, Long> served) {}
 
+    private final ChosenPlacement chosen;
     private final NodeGroup group;
     private final @Nullable String hashed;
     private final KeyFields fields;
@@ -74,6 +78,7 @@ public final class TrafficReader {
             LogOptions format,
             boolean keepsAll,
             @Nullable ReplayWindow window) {
+        this.chosen = chosen;
         group = chosen.group();
         hashed = chosen.keyField();
         this.fields = fields;
@@ -99,6 +104,11 @@ public final class TrafficReader {
             doubts.add("the configuration hashes " + hashed + ", but --field selects " + fields.key()
                     + ", so the real servers may get different requests than shown."
                     + " To check a threshold with this key, hash it in a copy of the configuration");
+        }
+        if (openedLog != null && openedLog.hasDecodedUrls() && lacksSentUrls(openedLog)) {
+            doubts.add("the key needs each URL as it was sent, but the log has only the decoded path (nginx's $uri), so"
+                    + " the real servers may get different requests than shown. Log $request_uri, and give"
+                    + " --nodes the configuration with that log_format");
         }
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
@@ -144,9 +154,7 @@ public final class TrafficReader {
         KeyExpression expression = new KeyExpression(hashed);
         boolean hasUrls = URL.matcher(input.head()).find()
                 && (fields.key() == null || fields.key().matches("(?i).*ur[il].*"));
-        if (hasUrls
-                && expression.fields().equals(List.of("url"))
-                && (input.head().contains("?") || hashed.contains("uri"))) {
+        if (hasUrls && expression.needsOnlyUrl() && (input.head().contains("?") || hashed.contains("uri"))) {
             notes.add("the key is " + hashed + ", computed from each URL");
             return Optional.of(expression::evaluateOn);
         }
@@ -167,18 +175,21 @@ public final class TrafficReader {
         }
         RequestReader log = RequestReader.open(input, options);
         openedLog = log;
-
+        if (window != null) {
+            log.requireExactTimes();
+        }
         String name = keyName(log);
         KeyExpression expression = new KeyExpression(name);
+        Function<String, @Nullable String> logged = field -> group.captures().field(log, field);
         for (String field : expression.fields()) {
-            if (log.field(field) == null && field.startsWith("hash ")) {
+            if (logged.apply(field) == null && field.startsWith("hash ")) {
                 throw new InvalidLineException(
                         1,
                         "Orrery cannot evaluate 'balance " + field
                                 + "'. Use a list with the hashed value of each request,"
                                 + " or choose a similar key with --field NAME");
             }
-            if (log.field(field) == null) {
+            if (logged.apply(field) == null) {
                 throw new InvalidLineException(
                         1,
                         (name.equals(hashed) ? "the balancer hashes " + name + ", but " : "")
@@ -192,12 +203,12 @@ public final class TrafficReader {
                 ? null
                 : new KeyExpression(hashed);
         return KeyReader.of(log, fields, name, request -> {
-            String key = ofColumn.apply(expression.evaluate(log::field));
+            String key = ofColumn.apply(expression.evaluate(logged));
             if (!filter.accepts(request, key, log)) {
                 return null;
             }
             selectsOtherKey |=
-                    replaced != null && !Arrays.equals(hashedPart(replaced.evaluate(log::field)), hashedPart(key));
+                    replaced != null && !Arrays.equals(hashedPart(replaced.evaluate(logged)), hashedPart(key));
             if (window != null) {
                 boolean isSentOnce = group.rules().sendsOnce(String.valueOf(log.field("method")));
                 window.add(request, key, filter.serverOf.of(request.server()), isSentOnce, log);
@@ -208,6 +219,25 @@ public final class TrafficReader {
             }
             return key;
         });
+    }
+
+    /** Returns whether a result depends on how the URLs were spelled, and the logged servers do not confirm it. */
+    private boolean lacksSentUrls(RequestReader log) {
+        String name = keyName(log);
+        KeyExpression key = new KeyExpression(hashed == null || name.equals("key") ? name : hashed);
+        if (chosen.assumed() || key.fields().stream().noneMatch(URL_FIELDS::contains)) {
+            return false;
+        }
+        Predicate<Placement> dependsOnSpelling =
+                placement -> hash(placement, key, "/a") != hash(placement, key, "/%61");
+        return dependsOnSpelling.test(chosen.placement())
+                ? !filter.confirmsPlacement()
+                : Stream.ofNullable(chosen.then()).anyMatch(dependsOnSpelling);
+    }
+
+    private static long hash(Placement placement, KeyExpression key, String url) {
+        return placement.hash(
+                key.evaluate(field -> URL_FIELDS.contains(field) ? url : "").getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private byte[] hashedPart(String key) {

@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record BalancerSettings(
         Algorithm product, String method, String hash, String hashTag, boolean ejects, HashKey key) {
+    /** The assumption behind each ring of HAProxy. */
+    public static final String HAPROXY_VERSIONS =
+            "HAProxy is not a 3.0, 3.1 or 3.2 release from before 16 October 2025; these build another ring";
+
     static final String CONSISTENT = "consistent";
     static final String AVALANCHE = "+avalanche";
 

@@ -21,6 +21,9 @@ final class HaproxyConfig {
     private static final Pattern FORMAT =
             Pattern.compile("(server|server-template)\\s+\\S+\\s+\\S.*|(backend|frontend|listen)\\s+[^\\d\\s]\\S*");
 
+    /** A server directive, which may follow a template's tag. */
+    private static final Pattern SERVER = Pattern.compile("(^|[}>]\\s*)server(-template)?\\s");
+
     private static final Pattern SECTION = Pattern.compile(
             "global|defaults|frontend|backend|listen|peers|resolvers|ring"
                     + "|userlist|mailers|cache|program|http-errors|log-forward|fcgi-app|crt-store|traces|acme|log-profile");
@@ -82,6 +85,7 @@ final class HaproxyConfig {
                 group.context = () -> {
                     List<Line> route = route(proxies, group.name(), section);
                     HaproxyRules.findRewrites(route, group);
+                    proxies.forEach(group.captures::add);
                     route.stream()
                             .filter(line -> line.word(0).matches("maxconn|rate-limit"))
                             .forEach(line -> group.rules.omit(line, line.word(0)));
@@ -116,6 +120,16 @@ final class HaproxyConfig {
     }
 
     private NodeGroup backend(Line heading, List<Line> lines) {
+        // A variable elsewhere, such as a password or the tags of a section without servers, cannot change the
+        // placement.
+        if (lines.stream().anyMatch(line -> SERVER.matcher(line.text()).find())) {
+            group.error = lines.stream()
+                    .filter(line -> line.startsWithTemplate()
+                            || (line.hasTemplate() && line.word(0).matches("balance|hash-\\S+|default-server")))
+                    .findFirst()
+                    .map(Line::unfilled)
+                    .orElse(null);
+        }
         // In HAProxy, a comment can also start in the middle of a word.
         lines.forEach(line ->
                 group.read(() -> directive(new Line(line.number(), line.text().replaceFirst("#.*", "")))));
@@ -123,7 +137,7 @@ final class HaproxyConfig {
             group.read(this::settings);
             group.read(() -> group.requireServer(heading));
         }
-        rules.finish(balance == null ? "" : balance.word(1), group);
+        rules.finish(balance, group);
         if (balanceFactor != null && !balanceFactor.word(1).equals("0") && group.settings != null) {
             boolean applies = group.settings.method().equals(BalancerSettings.CONSISTENT);
             List<String> warnings = applies ? group.warnings : group.ineffective;

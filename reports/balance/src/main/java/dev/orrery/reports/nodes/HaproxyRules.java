@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A reader of the policy, timeouts, retries, health checks and rewrites of an HAProxy backend. */
 record HaproxyRules(ProxyRules rules) {
@@ -138,7 +139,11 @@ record HaproxyRules(ProxyRules rules) {
     }
 
     /** Sets the policy for the algorithm of the balance directive, and removes the settings that have no effect. */
-    void finish(String algorithm, NodeGroup group) {
+    void finish(@Nullable Line balance, NodeGroup group) {
+        String algorithm = balance == null ? "" : balance.word(1);
+        if (balance != null && algorithm.equals("static-rr")) {
+            rules.backends.replaceAll(backend -> withFixedWeight(backend, balance));
+        }
         BalancerSettings hashing = group.unhashed == null ? group.settings : null;
         if (group.otherBalancing() == null) {
             rules.options.put("policy", "hash");
@@ -161,6 +166,15 @@ record HaproxyRules(ProxyRules rules) {
 
             rules.options.remove("check-timeout");
         }
+    }
+
+    /** Removes a slow start, which cannot change the weights of static-rr. It still raises a connection limit gradually. */
+    private ProxyRules.Backend withFixedWeight(ProxyRules.Backend backend, Line balance) {
+        List<String> flags = new ArrayList<>(backend.flags());
+        if (flags.removeIf(flag -> flag.startsWith("slow-start=")) && backend.limit() < Integer.MAX_VALUE) {
+            rules.omit(balance, "static-rr with slowstart and maxconn");
+        }
+        return new ProxyRules.Backend(backend.server(), flags);
     }
 
     /** Warns about the rules that change what a backend hashes. */

@@ -3,7 +3,7 @@ package dev.orrery.reports.nodes;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.net.URL;
+import dev.orrery.algorithms.hashing.Haproxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +23,7 @@ public final class KeyExpression {
     private static final Pattern FETCH =
             Pattern.compile("(hdr|hash urlp|hash url_param|hash req\\.cook)\\(([^,)]+)\\)");
     private static final String URL = "url";
+    private static final String QUERY = "args";
     /** The field of a log for each nginx variable that has another name there. */
     static final Map<String, String> FIELDS = Map.of(
             "$request_uri", URL,
@@ -43,7 +44,7 @@ public final class KeyExpression {
         Matcher parameter = PARAMETER.matcher(text);
         Matcher fetch = FETCH.matcher(text);
         if (parameter.matches()) {
-            parts.add(argument(Pattern.quote(parameter.group(1)), "&"));
+            parts.add(argument(Pattern.quote(parameter.group(1)), "&", Haproxy.EMPTY_VALUE));
         } else if (fetch.matches()) {
             parts.add(fetch(fetch.group(1), fetch.group(2)));
         } else if (text.contains("$")) {
@@ -66,39 +67,38 @@ public final class KeyExpression {
     }
 
     private static Part fetch(String function, String name) {
-        String lower = name.toLowerCase(Locale.ROOT);
         return switch (function) {
             // HAProxy hashes only the first of the comma-separated values.
-            case "hdr" ->
-                new Part(variable("http_" + lower.replace('-', '_')).field(), value -> value.split(",", 2)[0].strip());
-            case "hash req.cook" -> variable("cookie_" + lower);
-            default -> argument(Pattern.quote(name), "&;");
+            case "hdr" -> new Part(fieldOfHeader(name), value -> value.split(",", 2)[0].strip());
+            case "hash req.cook" -> variable("cookie_" + name.toLowerCase(Locale.ROOT));
+            default -> argument(Pattern.quote(name), "&;", Haproxy.EMPTY_VALUE);
         };
+    }
+
+    /** Returns the field of a log that has a request header. */
+    static String fieldOfHeader(String header) {
+        return variable("http_" + header.toLowerCase(Locale.ROOT).replace('-', '_'))
+                .field();
     }
 
     private static Part variable(String name) {
         if (name.startsWith("arg_")) {
-            return argument("(?i)" + name.substring("arg_".length()), "&");
+            return argument("(?i)" + name.substring("arg_".length()), "&", "");
         }
         return switch (name) {
             case "uri", "document_uri" -> new Part(URL, url -> converted(url, Uris::normalizedPath));
-            case "args", "query_string" -> new Part(URL, KeyExpression::query);
-            case "is_args" -> new Part(URL, url -> query(url).isEmpty() ? "" : "?");
+            case "args", "query_string" -> new Part(QUERY, UnaryOperator.identity());
+            case "is_args" -> new Part(QUERY, query -> query.isEmpty() ? "" : "?");
             default -> new Part(FIELDS.getOrDefault("$" + name, name), UnaryOperator.identity());
         };
     }
 
-    private static Part argument(String name, String separators) {
+    private static Part argument(String name, String separators, String ifEmpty) {
         Pattern argument = Pattern.compile("(?:^|[" + separators + "])" + name + "=([^" + separators + "]*)");
-        return new Part(URL, url -> {
-            Matcher matcher = argument.matcher(query(url));
-            return matcher.find() ? matcher.group(1) : "";
+        return new Part(QUERY, query -> {
+            Matcher matcher = argument.matcher(query);
+            return !matcher.find() ? "" : matcher.group(1).isEmpty() ? ifEmpty : matcher.group(1);
         });
-    }
-
-    private static String query(String url) {
-        int mark = url.indexOf('?');
-        return mark < 0 ? "" : url.substring(mark + 1);
     }
 
     private static String converted(String text, UnaryOperator<byte[]> conversion) {
@@ -124,8 +124,15 @@ public final class KeyExpression {
         return key.toString();
     }
 
+    /** Returns whether the key follows from the URL alone. */
+    public boolean needsOnlyUrl() {
+        return !fields().isEmpty() && List.of(URL, QUERY).containsAll(fields());
+    }
+
     /** Returns the key for a URL, if the expression needs no other field. */
     public String evaluateOn(String url) {
-        return evaluate(field -> converted(url, Uris::withoutOrigin));
+        int mark = url.indexOf('?');
+        String query = mark < 0 ? "" : url.substring(mark + 1);
+        return evaluate(field -> field.equals(QUERY) ? query : converted(url, Uris::withoutOrigin));
     }
 }

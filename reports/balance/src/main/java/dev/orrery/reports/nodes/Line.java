@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 record Line(int number, String text) {
     private static final int MAX_LINES = 1_000_000;
     private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*", Pattern.DOTALL);
+    private static final Pattern TEMPLATE = Pattern.compile("\\{[{%#]|<%");
 
     /** Returns the lines that are not empty. A comment starts with a # at the start of a word. */
     static List<Line> all(String text) {
@@ -47,6 +48,21 @@ record Line(int number, String text) {
             throw error(what + " must be an integer from " + min + " to " + max + ", not '" + word + "'");
         }
         return Integer.parseInt(word);
+    }
+
+    /** Returns whether the line has a tag of a template language, such as Jinja, Go's templates or ERB. */
+    boolean hasTemplate() {
+        return TEMPLATE.matcher(text).find();
+    }
+
+    /** Returns whether the line starts with such a tag or with a variable, which can add or remove whole lines. */
+    boolean startsWithTemplate() {
+        return text.startsWith("$") || TEMPLATE.matcher(text).lookingAt();
+    }
+
+    /** Returns the error for a line that is still a template. */
+    NodeFileException unfilled() {
+        return error("this line contains a variable or a template's tag: use the file with its variables filled in");
     }
 
     NodeFileException error(String message) {

@@ -106,7 +106,9 @@ final class NginxConfig {
     private void directive(NginxTree directive) {
         Line line = directive.line;
         String name = directive.name;
-        if (directive.isBlock()) {
+        if (line.hasTemplate() || line.startsWithTemplate()) {
+            throw line.unfilled();
+        } else if (directive.isBlock()) {
             throw line.error("this upstream contains a script or a template: use a file that lists the servers");
         } else if (!directive.delimiter.equals(";")) {
             throw line.error("this directive does not end with ';'");

@@ -48,6 +48,7 @@ public final class NodeGroup {
     final List<String> ineffective = new ArrayList<>();
     final List<String> failedMasters = new ArrayList<>();
     final ProxyRules rules = new ProxyRules();
+    final CapturedHeaders captures = new CapturedHeaders();
 
     /** The servers that only other groups of the file have. */
     final Set<String> foreign = new TreeSet<>();
@@ -106,10 +107,13 @@ public final class NodeGroup {
     }
 
     void add(Line line, Server server) {
-        if (server.name().matches(".*(\\$|\\{\\{|<%).*")) {
-            throw line.error("'" + server.name() + "' contains a variable: use the file with its variables filled in");
+        if (line.hasTemplate() || server.name().contains("$")) {
+            throw line.unfilled();
         }
-        claim(line, server.name());
+        // Only nginx allows a server to be repeated.
+        if (product != Algorithm.NGINX || !lineOf.containsKey(server.name())) {
+            claim(line, server.name());
+        }
         servers.add(server);
         if (servers.size() > MAX_SERVERS) {
             throw line.error("there are more than " + MAX_SERVERS + " servers, which is the limit");
@@ -280,6 +284,11 @@ public final class NodeGroup {
     /** Returns the health checks, retries and backup servers. */
     public ProxyRules rules() {
         return rules;
+    }
+
+    /** Returns the request headers that HAProxy logs. */
+    public CapturedHeaders captures() {
+        return captures;
     }
 
     /** Returns whether a logged request went to this group, as far as the configuration shows. */

@@ -78,6 +78,9 @@ public final class PlainList {
         }
         List<Member> members = new ArrayList<>();
         for (Line line : lines) {
+            if (line.hasTemplate() || line.startsWithTemplate()) {
+                throw line.unfilled();
+            }
             for (String item : commas ? items(line) : List.of(line.text().replaceFirst("^-\\s+", ""))) {
                 Member member;
                 try {

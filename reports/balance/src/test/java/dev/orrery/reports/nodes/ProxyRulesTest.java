@@ -121,6 +121,16 @@ final class ProxyRulesTest {
         return NodeFile.read(text.replace('~', '\n'), "u", "");
     }
 
+    @ParameterizedTest
+    @CsvSource({"roundrobin, '', 1, 0", "static-rr, '', 0, 0", "static-rr, maxconn 9, 1, 1"})
+    void slowStartDoesNotChangeTheWeightsOfStaticRoundRobin(String policy, String limit, int flags, int omitted) {
+        ProxyRules rules = read("backend u~server a x:80 check slowstart 30s " + limit + "~balance " + policy)
+                .rules();
+        assertEquals(
+                List.of(flags, omitted),
+                List.of(rules.backends().get(0).flags().size(), rules.omitted().size()));
+    }
+
     @Test
     void slowStartWithoutAUnitIsInMilliseconds() {
         assertEquals(

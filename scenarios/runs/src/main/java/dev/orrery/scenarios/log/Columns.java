@@ -224,6 +224,11 @@ final class Columns {
         return fields.containsKey(field);
     }
 
+    /** Returns whether the user has named the field with a meaning. */
+    boolean isChosen(LogField field) {
+        return chosenByUser.contains(field);
+    }
+
     boolean hasOnlyDurations() {
         return rows.names().size() == 1 && has(LogField.DURATION);
     }

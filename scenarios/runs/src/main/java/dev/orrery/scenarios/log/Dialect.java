@@ -67,7 +67,7 @@ enum Dialect {
             INGRESS + "[$proxy_alternative_upstream_name] " + UPSTREAM,
             INGRESS + UPSTREAM,
             "$client [$time] $frontend $pool/$server $TR/$Tw/$Tc/$Tr/$Ta $status $bytes_sent $_ $_ $termination_state"
-                    + " $connections $_ $_\"$request\"",
+                    + " $connections $_ $captures\"$request\"",
             "$client [$time] $frontend $pool/$server $Tw/$Tc/$Ta $bytes_sent $termination_state $connections $_/$_",
             "$_ $time app/$_ $client $server $request_processing_time $target_processing_time $response_processing_time"
                     + " $elb_status_code $_ $_ $sent_bytes \"$request\" \"$http_user_agent\" $_ $_ $target_group_arn\n"

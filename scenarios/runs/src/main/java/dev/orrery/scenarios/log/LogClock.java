@@ -5,16 +5,23 @@ import static dev.orrery.scenarios.log.LoggedRequest.UNKNOWN;
 import dev.orrery.scenarios.input.InvalidLineException;
 import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.input.Lines;
+import dev.orrery.sim.time.Durations;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The timestamps and durations of a log: their units, their meaning, and their values in the current row. */
 public final class LogClock {
     private static final long MAX_DURATION = 365 * LatencyUnit.MAX_NANOS;
+
+    private static final long MINUTE = 60 * TimeParser.SECOND;
+
+    /** The number of possible timestamps in a log's period from which rounding changes neither its rate nor its charts. */
+    private static final long STEPS_FOR_RATE = 1_000;
 
     private final Columns columns;
     private final Map<LogField, TimeParser> parsers = new EnumMap<>(LogField.class);
@@ -25,6 +32,11 @@ public final class LogClock {
 
     /** Whether the duration is nginx's list of the times of its attempts. */
     final boolean isUpstreamTime;
+
+    private final LongSummaryStatistics stamps = new LongSummaryStatistics();
+
+    /** The nanoseconds that divide all timestamps of a table so far: a power of ten for numbers, or a minute for dates. 0 for none. */
+    private long roundness;
 
     private long start;
     private long duration;
@@ -45,6 +57,9 @@ public final class LogClock {
                 : columns.has(LogField.TIME) ? LogField.TIME : LogField.END;
         stampIsEnd = stamp == LogField.END || (stamp == LogField.TIME && columns.dialect.stamp == Dialect.Stamp.END);
         hasRecentDates = columns.values(stamp).map(parser(stamp)::parse).anyMatch(TimeParser::isDate);
+        if (hasRecentDates && columns.rows instanceof TableRows) {
+            roundness = parser(stamp).unit() == null ? MINUTE : TimeParser.SECOND * TimeParser.SECOND;
+        }
         hasDates = hasRecentDates || columns.values(stamp).anyMatch(value -> value.contains(":"));
         if (given != null
                 && !options.isShared()
@@ -90,6 +105,10 @@ public final class LogClock {
         if (columns.has(stamp) && (time == UNKNOWN || (hasRecentDates && !TimeParser.isDate(time)))) {
             start = UNKNOWN;
             return invalidTime(stamp);
+        }
+        stamps.accept(time);
+        while (roundness > TimeParser.SECOND && time % roundness != 0) {
+            roundness = roundness == MINUTE ? 0 : roundness / 10;
         }
         if (duration == UNKNOWN && !stampIsEnd && columns.has(LogField.END)) {
             long end = value(LogField.END);
@@ -155,6 +174,32 @@ public final class LogClock {
         return columns.has(LogField.DURATION) || (!stampIsEnd && columns.has(LogField.END));
     }
 
+    /** Returns whether a duration is the difference of two timestamps. */
+    boolean subtractsTimes() {
+        return hasDurations() && !columns.has(LogField.DURATION);
+    }
+
+    /** Returns the problem and its fix if the timestamps so far are coarser than a second, and requests share them; otherwise null. */
+    public @Nullable String rounding() {
+        return step() > TimeParser.SECOND && stamps.getCount() > steps()
+                ? "the timestamps are rounded to " + Durations.format(step())
+                        + ", which is too coarse to show when the requests arrived. If a spreadsheet saved this file, use the original"
+                : null;
+    }
+
+    /** Returns whether the timestamps are so {@linkplain #rounding rounded} that they do not show the log's period. */
+    public boolean hidesPeriod() {
+        return rounding() != null && steps() < STEPS_FOR_RATE;
+    }
+
+    private long step() {
+        return Math.max(roundness, resolution());
+    }
+
+    private long steps() {
+        return (stamps.getMax() - stamps.getMin()) / step() + 1;
+    }
+
     /** Returns whether times count from 1970, rather than from the start of a test. */
     public boolean hasDates() {
         return hasDates;
@@ -180,7 +225,7 @@ public final class LogClock {
         return hasDurations()
                 && parser(columns.has(LogField.DURATION) ? LogField.DURATION : LogField.END)
                                 .resolution()
-                        == TimeParser.SECOND;
+                        >= TimeParser.SECOND;
     }
 
     /** Returns how the times were read, such as {@code end: time_local, duration: request_time in s}. */

@@ -24,7 +24,7 @@ public enum LogField {
     /** A request line, such as {@code GET /a HTTP/1.1}. */
     REQUEST("request"),
     METHOD("method requestmethod httpmethod"),
-    URL("requesturi url uri path requesturl requestpath xenvoyoriginpath urloriginal urlpath"),
+    URL("requesturi url uri documenturi decodeduri path requesturl requestpath xenvoyoriginpath urloriginal urlpath"),
     STATUS("status outcome statuscode httpstatus responsecode responsestatus code result state type"),
     /** A word that can report a failure or a timeout beside a successful status. */
     OUTCOME("outcome status result success succeeded ok"),

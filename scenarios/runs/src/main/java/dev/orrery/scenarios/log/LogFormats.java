@@ -116,7 +116,7 @@ final class LogFormats {
 
     /** Joins variables that have no separator between them. */
     private static String joinQuery(String pattern) {
-        return pattern.replace("$uri$is_args$args", "$request_uri").replace("${uri}${args}", "${request_uri}");
+        return pattern.replace("$uri$is_args$args", "$decoded_uri").replace("${uri}${args}", "${decoded_uri}");
     }
 
     /** Returns the patterns of all {@code log_format} and {@code LogFormat} directives. */

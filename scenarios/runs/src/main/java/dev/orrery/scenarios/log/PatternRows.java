@@ -158,7 +158,8 @@ final class PatternRows implements Rows {
 
     private boolean matches(String text) {
         line = text;
-        hasEscapes = text.indexOf('\\') >= 0;
+        // HAProxy has other escapes, and logs a backslash as it is.
+        hasEscapes = cuttable < 0 && text.indexOf('\\') >= 0;
         int from = 0;
         while (!matchesFrom(from)) {
             from = line.indexOf(' ', from) + 1;

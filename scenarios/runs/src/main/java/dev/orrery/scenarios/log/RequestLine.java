@@ -42,6 +42,11 @@ record RequestLine(String method, String target, String protocol) {
         return query < 0 ? url : url.substring(0, query);
     }
 
+    String query() {
+        int mark = target.indexOf('?');
+        return mark < 0 ? "" : target.substring(mark + 1);
+    }
+
     /** Returns the host and port of an absolute target, or an empty string. */
     String authority() {
         return isAbsolute(target) ? target.split("/", 4)[2] : "";

@@ -37,6 +37,7 @@ public final class RequestReader {
     private final RowFilter filter;
     private final RowFields fields;
     private final RowOutcome outcomes;
+    private boolean needsTimes;
     private long unreadable;
     private long unrecognized;
     private long requests;
@@ -54,6 +55,7 @@ public final class RequestReader {
         if (options.hasPeriod() && !clock.hasStarts()) {
             throw new InvalidLineException(1, "--from and --until need a log with timestamps");
         }
+        needsTimes = options.hasPeriod();
         period = new LogPeriod(options, clock);
         parts = new RowParts(columns.rows);
         filter = new RowFilter(columns, anomalies, clock, period);
@@ -113,7 +115,15 @@ public final class RequestReader {
                 anomalies.add("skipped %s with missing, extra or malformed fields", number);
             }
         }
+        if (clock.rounding() != null && (needsTimes || clock.subtractsTimes())) {
+            throw new InvalidLineException(1, String.valueOf(clock.rounding()));
+        }
         return null;
+    }
+
+    /** Makes the end of the log an error if its timestamps have been {@linkplain LogClock#rounding rounded}. */
+    public void requireExactTimes() {
+        needsTimes = true;
     }
 
     private void readTimes(long line) throws InvalidLineException {
@@ -220,6 +230,16 @@ public final class RequestReader {
     /** Returns a field of the current request: an empty string if it has no value, or null if the log has no such field. */
     public @Nullable String field(String name) {
         return fields.field(name);
+    }
+
+    /** Returns a request header that HAProxy captured, by its position from 0. It is empty if the current request has none. */
+    public String captured(int position) {
+        return fields.captured(position);
+    }
+
+    /** Returns whether the URLs were rebuilt from a decoded path, such as nginx's {@code $uri}. */
+    public boolean hasDecodedUrls() {
+        return fields.hasDecodedUrls;
     }
 
     /** Returns the names that {@link #field} accepts. */

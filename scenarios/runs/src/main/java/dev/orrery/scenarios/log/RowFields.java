@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,8 @@ final class RowFields {
             "user",
             "referer",
             "user-agent");
+
+    private static final Pattern HAPROXY_ESCAPE = Pattern.compile("#([0-9A-F]{2})");
 
     /** A request line, with the label that it gets if the log has no labels. */
     private record Parsed(RequestLine line, String label) {}
@@ -44,6 +48,13 @@ final class RowFields {
     private final int upstreamTime;
 
     private final int cacheStatus;
+
+    /** Whether the URLs come from nginx's {@code $uri} or Apache's {@code %U}, which no longer show how they were sent. */
+    final boolean hasDecodedUrls;
+
+    /** Whether the field with these URLs also lacks the query. */
+    private final boolean hasPathsOnly;
+
     private final Anomalies anomalies;
 
     private RequestLine request = RequestLine.INVALID;
@@ -71,12 +82,14 @@ final class RowFields {
                 || columns.values(LogField.URL).anyMatch(url -> url.startsWith("http"))
                 || 2 * absolute > columns.sampleSize();
         query = Math.max(columns.rows.indexOf("args"), columns.rows.indexOf("query_string"));
-        if ((columns.rows.isAccessLog() || columns.dialect == Dialect.NGINX)
-                && query < 0
-                && !columns.has(LogField.REQUEST)
-                && columns.name(LogField.URL).equals("uri")) {
-            anomalies.add("the field uri may lack the query of the URL");
-        }
+        // JSON logs also have $request_uri under the name uri, which a query or an escape gives away.
+        hasDecodedUrls = !columns.has(LogField.REQUEST)
+                && columns.name(LogField.URL).matches("(document_|decoded_)?uri")
+                && !columns.isChosen(LogField.URL)
+                && (columns.rows.isAccessLog()
+                        || query >= 0
+                        || columns.values(LogField.URL).noneMatch(url -> url.contains("?") || url.contains("%")));
+        hasPathsOnly = hasDecodedUrls && !columns.name(LogField.URL).equals("decoded_uri");
     }
 
     /** Moves to the current row. */
@@ -100,8 +113,23 @@ final class RowFields {
     }
 
     private Parsed parse(String text) {
-        RequestLine line = RequestLine.parse(text);
+        RequestLine line = RequestLine.parse(columns.dialect == Dialect.HAPROXY ? unescaped(text) : text);
         return new Parsed(line, label(line, ""));
+    }
+
+    /** Restores the bytes that HAProxy escaped when it wrote the log. */
+    private static String unescaped(String logged) {
+        return HAPROXY_ESCAPE
+                .matcher(logged)
+                .replaceAll(
+                        escape -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 16))));
+    }
+
+    /** Returns a value from HAProxy's first pair of braces, or an empty string. */
+    String captured(int position) {
+        String logged = String.valueOf(field("captures"));
+        String[] values = logged.substring(0, Math.max(0, logged.indexOf('}'))).split("[{|]", -1);
+        return position < 0 || position + 1 >= values.length ? "" : unescaped(values[position + 1]);
     }
 
     boolean hasUrls() {
@@ -114,6 +142,12 @@ final class RowFields {
 
     private String target() {
         String url = columns.get(LogField.URL);
+        if (hasDecodedUrls) {
+            // These escapes make nginx's decoding return exactly the logged path.
+            int end = hasPathsOnly || !url.contains("?") ? url.length() : url.indexOf('?');
+            url = url.substring(0, end).replace("%", "%25").replace("#", "%23").replace("?", "%3F")
+                    + url.substring(end);
+        }
         String arguments = url.contains("?") ? "" : columns.get(query);
         return arguments.isEmpty() || arguments.startsWith("?") ? url + arguments : url + "?" + arguments;
     }
@@ -176,9 +210,7 @@ final class RowFields {
 
     /** Returns whether every server of nginx was excluded or full. */
     private boolean hadNoLiveServer() {
-        return hasAddresses
-                && columns.get(LogField.STATUS).equals("502")
-                && !lastServer().matches(".*:.*|[-\\d.]*");
+        return hasAddresses && !lastServer().matches(".*:.*|[-\\d.]*");
     }
 
     /** Returns a predicate for what the proxy did with the request, if no server can be blamed for it; otherwise null. */
@@ -217,6 +249,7 @@ final class RowFields {
         return switch (name) {
             case "url" -> request.url();
             case "path" -> request.path();
+            case "args" -> hasPathsOnly && query < 0 ? null : request.query();
             case "target" -> request.target();
             case "method" -> request.method();
             case "protocol" -> columns.has(LogField.REQUEST) ? request.protocol() : null;

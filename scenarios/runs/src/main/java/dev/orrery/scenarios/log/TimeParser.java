@@ -31,7 +31,7 @@ final class TimeParser {
 
     private final @Nullable LatencyUnit unit;
     private final long nanosPerUnit;
-    private long resolution = SECOND;
+    private long resolution = Long.MAX_VALUE;
     private @Nullable ZoneOffset zone;
 
     // Neighbouring lines mostly differ only in their seconds, so the text around the seconds is parsed once.
@@ -153,9 +153,9 @@ final class TimeParser {
         return Integer.parseInt(date.group(name));
     }
 
-    /** Returns the nanoseconds of the finest digit so far, at most a second. */
+    /** Returns the nanoseconds of the finest digit so far, or a second before the first value. */
     long resolution() {
-        return resolution;
+        return resolution == Long.MAX_VALUE ? SECOND : resolution;
     }
 
     /** Returns the first date's time zone, UTC for numbers, or null if the dates have no zone. */

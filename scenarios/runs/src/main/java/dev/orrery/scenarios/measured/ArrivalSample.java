@@ -64,6 +64,7 @@ public final class ArrivalSample {
             throw new MeasurementException("there is no field " + Problem.quoted(field) + ": use one of "
                     + String.join(", ", log.fieldNames()));
         }
+        log.requireExactTimes();
         ArrivalSample sample = new ArrivalSample(log, field);
         for (LoggedRequest request = log.next(); request != null; request = log.next()) {
             if (!request.pool().isEmpty()) {
