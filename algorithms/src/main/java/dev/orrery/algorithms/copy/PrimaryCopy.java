@@ -37,7 +37,11 @@ public final class PrimaryCopy implements SystemProvider, SystemHooks {
                     + " also for a majority unless failover is lease. standby waits for one replica, initially the second server, as with"
                     + " Patroni's synchronous_mode, and replaces it when it no longer keeps up.");
     private static final Option<Long> MIN_REPLICAS = Option.count(
-            "min-replicas", 0, 0, 99, "Number of replicas that must keep up, or the primary rejects writes.");
+            "min-replicas",
+            0,
+            0,
+            99,
+            "Number of replicas that must keep up, or the primary rejects writes. With confirm: in-sync, it is lowered to the number of replicas, as in Kafka.");
     private static final Option<Long> MAX_LAG = optional(
             "max-lag", "Time without a response after which a replica no longer keeps up. 0s means failover-after.");
     private static final Option<String> PROMOTE = Option.choice(
@@ -303,7 +307,7 @@ public final class PrimaryCopy implements SystemProvider, SystemHooks {
         return new CopyOptions(
                 copies,
                 confirm.equals("in-sync") ? Integer.MAX_VALUE : confirm.equals("standby") ? 1 : 0,
-                options.get(MIN_REPLICAS).intValue(),
+                (int) Math.min(options.get(MIN_REPLICAS), confirm.equals("in-sync") ? servers - 1 : Long.MAX_VALUE),
                 orElse(options.get(MAX_LAG), failoverAfter),
                 options.get(DURABLE),
                 CopyOptions.Storage.valueOf(options.get(STORAGE).toUpperCase(Locale.ROOT)),

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
  * @param thresholds the limits for measured values, such as latencies
  * @param expectedFailure the check that must fail, for a known bug; empty if all checks must pass
  * @param hunt whether each run uses a random variation of this scenario, derived from its seed
+ * @param notSimulated the settings of the real system that the model omits, each with a fix; with any of them, a run cannot pass
  * @param defaults the rules of the release that stored the scenario
  */
 public record Scenario(
@@ -56,6 +57,7 @@ public record Scenario(
         List<Threshold> thresholds,
         Optional<String> expectedFailure,
         boolean hunt,
+        List<String> notSimulated,
         ReleaseDefaults defaults) {
 
     /** The maximum duration of a run: 30 days of virtual time, in nanoseconds. */
@@ -68,6 +70,7 @@ public record Scenario(
         listedChecks = List.copyOf(listedChecks);
         goals = List.copyOf(goals);
         thresholds = List.copyOf(thresholds);
+        notSimulated = List.copyOf(notSimulated);
     }
 
     /** Returns this scenario with another name. */
@@ -176,6 +179,7 @@ public record Scenario(
                 copy.thresholds,
                 copy.expectedFailure,
                 copy.hunt,
+                notSimulated,
                 copy.defaults);
     }
 

@@ -31,6 +31,12 @@ public enum StandingCheck {
                     + " explains a segmentation fault. The check is inconclusive if the programs do not start, because the run has then"
                     + " not tested what the scenario describes. nodes.log has the programs' output."),
     /** Is reported only if it is inconclusive. */
+    INPUTS_HONOURED(
+            "inputs-honoured",
+            "The run simulates all of its inputs. It is inconclusive if a file from --config has a setting that Orrery cannot simulate, if the"
+                    + " scenario lists anything under 'not-simulated', or if replace-node has several targets. It is reported only if it is inconclusive."),
+
+    /** Is reported only if it is inconclusive. */
     FAULTS_FIRE(
             "faults-fire",
             "Each planned fault fires, and each message under 'network.deliveries' is sent. Otherwise the run is inconclusive. In a sweep,"
@@ -71,7 +77,7 @@ public enum StandingCheck {
 
     /** Returns whether a check can only cast doubt on a pass. It never fails, and a result lists it only if it is inconclusive. */
     public static boolean isDoubt(String name) {
-        return name.equals(FAULTS_FIRE.text) || name.equals(WORKS_AT_THE_END.text);
+        return name.equals(INPUTS_HONOURED.text) || name.equals(FAULTS_FIRE.text) || name.equals(WORKS_AT_THE_END.text);
     }
 
     /** Returns the name in scenarios and results. */

@@ -51,13 +51,20 @@ public record Assessment(
         return doubt().isEmpty() ? Verdict.PASS : Verdict.INCONCLUSIVE;
     }
 
+    /** Returns the first input that the runs could not honour, with its fix; empty if they honoured all inputs. */
+    String notSimulated() {
+        return Stream.ofNullable(baseline.mode().subject())
+                .flatMap(cluster -> cluster.scenario().notSimulated().stream())
+                .findFirst()
+                .orElse("");
+    }
+
     /** Returns why an assessment without a failure does not pass; empty if it does. */
     String doubt() {
         if (isInterrupted) {
             return "no violation in the runs so far";
-        } else if (!product.voids().isEmpty()) {
-            return "no run failed, but the result depends on what is not simulated: "
-                    + String.join(", ", product.voids());
+        } else if (!notSimulated().isEmpty()) {
+            return "no run failed, but " + notSimulated();
         } else if (!timing.outlastsTimeouts()) {
             return "no run failed, but faults do not outlast timeouts above " + Durations.format(Timing.MAX_TIMEOUT);
         } else if (lacksWrites()) {

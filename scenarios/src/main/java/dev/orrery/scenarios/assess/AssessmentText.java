@@ -145,13 +145,12 @@ public record AssessmentText(Assessment assessment) {
                 .toList();
         List<String> parts = new ArrayList<>();
         List<Finding> breaches = assessment.breaches();
-        String voids = String.join(", ", assessment.product().voids());
         if (!breaches.isEmpty()) {
             int others = breaches.size() - 1;
             parts.add("guarantees violated " + when(breaches.get(0))
                     + (others == 0 ? "" : ", and in " + Format.count(others, "more failure mode")));
-            if (!voids.isEmpty()) {
-                parts.add("not simulated: " + voids);
+            if (!assessment.notSimulated().isEmpty()) {
+                parts.add(assessment.notSimulated());
             }
         } else if (!assessment.doubt().isEmpty()) {
             parts.add(assessment.doubt());

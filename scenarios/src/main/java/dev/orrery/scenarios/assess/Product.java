@@ -6,7 +6,6 @@ import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
 import dev.orrery.sim.time.Durations;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param cannotSay the situations whose result depends on behaviour that the profile omits, each with the reason
  * @param minTimeouts the situations in which the profile is accurate only from some failover timeout on, each with that timeout in nanoseconds
  * @param assumption a sentence about what the profile assumes; may be empty
- * @param voids the cluster's settings that the profile omits although the result depends on them
  */
 public record Product(
         String name,
@@ -30,8 +28,7 @@ public record Product(
         List<String> validated,
         Map<String, String> cannotSay,
         Map<String, Long> minTimeouts,
-        String assumption,
-        List<String> voids) {
+        String assumption) {
     /** The key of {@link #cannotSay} for all situations with extra load. */
     static final String LOAD = "load";
 
@@ -43,7 +40,7 @@ public record Product(
     public static Product of(String name, boolean hasOwnCpu) {
         Mapping all = (Mapping) YamlReader.parse(TextFile.resource(Product.class, "settings.yaml"));
         if (!(all.find(name) instanceof Mapping known)) {
-            return new Product(name, List.of(), List.of(), Map.of(), Map.of(), "", List.of());
+            return new Product(name, List.of(), List.of(), Map.of(), Map.of(), "");
         }
         Map<String, String> cannotSay = byFailureMode(known, "cannot-say", reason -> reason);
         if (hasOwnCpu) {
@@ -56,13 +53,7 @@ public record Product(
                 known.texts("validated"),
                 cannotSay,
                 byFailureMode(known, "min-timeout", Durations::parse),
-                known.find("assumes") instanceof Scalar assumption ? assumption.text() : "",
-                List.of());
-    }
-
-    /** Returns this product for a cluster with settings that void the result. */
-    public Product voidedBy(Collection<String> settingNames) {
-        return new Product(name, settings, validated, cannotSay, minTimeouts, assumption, List.copyOf(settingNames));
+                known.find("assumes") instanceof Scalar assumption ? assumption.text() : "");
     }
 
     /** Returns the reason why the profile cannot predict a situation with a failover timeout in nanoseconds, or null. */

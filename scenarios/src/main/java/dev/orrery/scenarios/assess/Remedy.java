@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.assess;
 
 import dev.orrery.scenarios.config.ProductConfiguration;
+import dev.orrery.scenarios.config.Source;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.Subject;
@@ -35,7 +36,7 @@ public record Remedy(String setting, List<String> values) {
     }
 
     /** Returns the changes to try. A product gets its own settings instead of the simulated system's options, many of which it does not have. */
-    public static List<Remedy> all(Product product) {
+    public static List<Remedy> all(Product product, List<Source> files) {
         Stream<Remedy> general = Situation.all().stream()
                 .flatMap(situation -> situation.helps().stream())
                 .filter(value -> product.name().isEmpty() || !value.startsWith("system."))
@@ -44,7 +45,8 @@ public record Remedy(String setting, List<String> values) {
                         product.settings().stream()
                                 .map(setting -> new Remedy(
                                         setting,
-                                        ProductConfiguration.valuesOf(product.name(), setting.replace(", ", "\n")))),
+                                        ProductConfiguration.valuesOf(
+                                                product.name(), setting.replace(", ", "\n"), files))),
                         general)
                 .toList();
     }

@@ -129,10 +129,10 @@ public record Situation(String name, String faults, int load, long peak, List<St
         if (subject.isEmpty()) {
             return FailureMode.skipped(sentence, Evidence.CANNOT_SAY, "the system does not support it");
         }
-        Evidence modelled =
-                product.validated().contains(name) && product.voids().isEmpty()
-                        ? Evidence.VALIDATED
-                        : Evidence.MODELLED;
+        Evidence modelled = product.validated().contains(name)
+                        && cluster.scenario().notSimulated().isEmpty()
+                ? Evidence.VALIDATED
+                : Evidence.MODELLED;
         return new FailureMode(
                 sentence,
                 subject.get(),

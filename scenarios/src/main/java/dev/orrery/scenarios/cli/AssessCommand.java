@@ -114,8 +114,7 @@ final class AssessCommand extends Subcommand {
         ScenarioText file = ScenarioText.read(cluster);
         Overrides overrides = override.values(file.text());
         ScenarioArgument argument = file.parse(null, overrides);
-        AssessmentPlan plan = AssessmentPlan.of(
-                file, overrides, argument, override.configuration().voids().keySet(), real);
+        AssessmentPlan plan = AssessmentPlan.of(file, overrides, argument, override.sources(), real);
         Draft.check(directory(argument), OutputKind.SUMMARY, AssessmentReport.FILE, RunFolder.REPORT);
         CommandOutput output = outputOptions.of(json);
         try (Interruption interruption = Interruption.watch()) {

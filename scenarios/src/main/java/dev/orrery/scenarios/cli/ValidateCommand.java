@@ -90,6 +90,7 @@ final class ValidateCommand extends Subcommand {
     private ScenarioReader.Reading read(String file) {
         ScenarioText text = ScenarioText.read(file);
         Overrides values = override.values(text.text());
+        override.warn(List.copyOf(override.configuration().voids().values()));
         override.warnOfUnusedFiles();
         return text.reading(values);
     }

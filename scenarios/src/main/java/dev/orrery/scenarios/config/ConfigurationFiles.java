@@ -14,27 +14,46 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The configuration files that a user applies to a scenario. */
 public final class ConfigurationFiles {
 
     private static final String LIKE = "system.like=";
+    private static final String QUORUM = "system.options.write-quorum";
 
     private ConfigurationFiles() {}
 
     /**
      * Reads the files for the product of a scenario in which some values are set.
      *
-     * @throws UsageException if a file cannot be read, or does not fit the scenario
+     * @throws UsageException if a file has a syntax error, or does not fit the scenario
      */
-    public static ProductConfiguration read(List<Path> files, String scenario, Overrides set) {
-        List<Source> sources = files.stream().map(ConfigurationFiles::source).toList();
+    public static ProductConfiguration read(List<Source> sources, String scenario, Overrides set) {
         ProductConfiguration configuration = product(scenario, set)
                 .map(product -> ProductConfiguration.read(product, sources))
                 .orElse(ProductConfiguration.NONE);
         rejectNamedSystem(configuration, scenario, set);
-        return configuration;
+        return configuration.under(quorumsForOtherReplicas(configuration, scenario, set), set);
+    }
+
+    /** Finds the quorums from a consistency level, which count on three replicas, in a scenario with another number. */
+    private static Map<String, String> quorumsForOtherReplicas(
+            ProductConfiguration configuration, String scenario, Overrides set) {
+        boolean hasOther = root(scenario, set)
+                                .map(root -> root.at("system", "options", "replicas"))
+                                .orElse(null)
+                        instanceof Scalar replicas
+                && !replicas.text().equals("3");
+        return hasOther
+                        && configuration.values().stream()
+                                .anyMatch(value -> value.startsWith(QUORUM) && !value.endsWith("=1"))
+                ? Map.of(
+                        QUORUM,
+                        "the consistency level is translated for three replicas, but the scenario has another number;"
+                                + " add --set for " + QUORUM + " and system.options.read-quorum")
+                : Map.of();
     }
 
     /** Rejects files that chose a product if the scenario already has a system by name. */
@@ -52,7 +71,12 @@ public final class ConfigurationFiles {
         }
     }
 
-    private static Source source(Path file) {
+    /**
+     * Reads the text of a file.
+     *
+     * @throws UsageException if the file cannot be read
+     */
+    public static Source source(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             return Source.of(file.toString(), TextFile.bytes(in, YamlReader.MAX_BYTES));
         } catch (IOException unreadable) {

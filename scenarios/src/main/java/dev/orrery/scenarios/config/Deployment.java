@@ -25,7 +25,7 @@ final class Deployment {
 
     private final Product product;
     private final List<Setting> settings = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final Report report;
     private final Map<String, Tree> configMaps = new HashMap<>();
     private final List<String> lines;
     private final Servers servers;
@@ -33,7 +33,8 @@ final class Deployment {
     private int scopes;
 
     /** @throws UsageException if the file has a syntax error */
-    Deployment(Source source, Product product) {
+    Deployment(Source source, Product product, Report report) {
+        this.report = report;
         this.product = product;
         servers = new Servers(product, source.file());
         lines = source.text().lines().toList();
@@ -46,18 +47,15 @@ final class Deployment {
                     + " settings; specify a file with only the product's configuration");
         }
         if (servers.isSharded()) {
-            warnings.add(
+            report.voidResult(
+                    Report.NODES,
                     source.file()
-                            + ": shards are not simulated, so the servers are not counted; set system.nodes to the size of one shard");
+                            + ": shards are not simulated, so the servers are not counted; add --set system.nodes=N with the size of one shard");
         }
     }
 
     List<Setting> settings() {
         return settings;
-    }
-
-    List<String> warnings() {
-        return warnings;
     }
 
     /** Returns the numbers of pods or services, as settings. */
@@ -115,9 +113,10 @@ final class Deployment {
                 REPLICA_SET.matcher(script.text()).results().limit(MAX_CALLS).toList();
         calls.forEach(call -> children(source, BraceSyntax.object(script, call.end()), "", ++scopes));
         if (!calls.isEmpty() && script.text().contains("rs.add")) {
-            warnings.add(
+            report.voidResult(
+                    Report.NODES,
                     source.file() + ":" + source.firstLine()
-                            + ": members that the script adds with rs.add are not counted; specify the output of rs.conf() instead");
+                            + ": members that the script adds with rs.add are not counted; specify the output of rs.conf() instead, or add --set system.nodes=N");
         }
         return !calls.isEmpty();
     }
@@ -178,7 +177,7 @@ final class Deployment {
         }
     }
 
-    /** Warns about a file that has lost its indentation, which is often still valid YAML. */
+    /** Reports a file that has lost its indentation, which is often still valid YAML. */
     private void checkIndentation(Source source, Tree root) {
         if (root.children().stream().anyMatch(each -> each.name().matches("image|build|containers"))) {
             root.children().stream()
@@ -187,7 +186,8 @@ final class Deployment {
                             && each.children().isEmpty())
                     .findFirst()
                     .ifPresent(
-                            empty -> warnings.add(
+                            empty -> report.voidResult(
+                                    source.file(),
                                     source.file() + ":" + empty.line() + ": " + empty.name()
                                             + " is empty, so the servers are not counted and settings may be missed; indent the lines that belong to it"));
         }
@@ -205,7 +205,7 @@ final class Deployment {
             children(source, container, "container.", ++scopes);
             for (Tree key : container.children()) {
                 if (key.name().matches("env_file|envFrom|extends")) {
-                    warnings.add(source.file() + ":" + key.line() + ": " + key.name()
+                    report.warn(source.file() + ":" + key.line() + ": " + key.name()
                             + " is not followed; if it has settings of " + product.name()
                             + ", add its file with --config");
                 }
@@ -304,7 +304,7 @@ final class Deployment {
                 settings.addAll(LineSyntax.expanded(new Setting(path, value, source.file(), node.line(), scope)));
             }
         } catch (UsageException invalid) {
-            warnings.add(invalid.getMessage() + " (this embedded file is ignored)");
+            report.voidResult(source.file(), invalid.getMessage() + " (this embedded file is ignored)");
         }
     }
 }

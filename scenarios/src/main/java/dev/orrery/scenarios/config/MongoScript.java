@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /** The MongoDB settings in mongosh statements and connection strings, which can be anywhere in a file of any format. */
 final class MongoScript {
     private static final Pattern COMMENT = Pattern.compile("(?m)(^|[ \\t])(#|//).*");
-    private static final Pattern CONCERN = Pattern.compile(
-            "defaultWriteConcern\\W{0,2}\\s*+:\\s*+\\{[^}]{0,200}?\\b(w)\\W{0,2}\\s*+:\\s*+[\\\\\"']*+([\\w$]++)");
+    private static final Pattern CONCERN = Pattern.compile("defaultWriteConcern\\W{0,2}\\s*+:\\s*+\\{[^}]{0,300}+");
+    private static final Pattern CONCERN_FIELD = Pattern.compile("\\b([wj])\\W{0,2}\\s*+:\\s*+[\\\\\"']*+([\\w$]++)");
     private static final Pattern TIMEOUT =
             Pattern.compile("\\.settings\\.(electionTimeoutMillis)\\s*+=(?!=)\\s*+([^;\\n\"']++)");
     private static final Pattern MEMBER =
@@ -18,7 +18,8 @@ final class MongoScript {
     private static final Pattern FIELD = Pattern.compile("(priority|votes|arbiterOnly)\\W{0,2}\\s*+:\\s*+([\\w.]++)");
     private static final Pattern ARBITER = Pattern.compile("rs\\.addArb\\(");
     private static final Pattern URI = Pattern.compile("mongodb(?:\\+srv)?://\\S++");
-    private static final Pattern OPTION = Pattern.compile("[?&](w|journal|readPreference)=([\\w$]++)");
+    private static final Pattern OPTION = Pattern.compile("[?&](w|readPreference)=([\\w$]++)");
+    private static final Pattern JOURNAL = Pattern.compile("[?&](j)ournal=([\\w$]++)");
 
     private static final int MAX_MATCHES = 100;
 
@@ -35,11 +36,13 @@ final class MongoScript {
     static List<Setting> parse(Source source) {
         MongoScript script = new MongoScript(source);
         int end = script.text.length();
-        script.add(CONCERN, "", 0, end);
+        script.find(CONCERN, 0, end).forEach(concern -> script.add(CONCERN_FIELD, "", concern.start(), concern.end()));
         script.add(TIMEOUT, "", 0, end);
         script.add(MEMBER, "members.", 0, end);
         script.find(ADDED, 0, end).forEach(call -> script.add(FIELD, "members.", call.start(), call.end()));
-        script.find(URI, 0, end).forEach(uri -> script.add(OPTION, "", uri.start(), uri.end()));
+        script.find(URI, 0, end)
+                .forEach(uri ->
+                        List.of(OPTION, JOURNAL).forEach(option -> script.add(option, "", uri.start(), uri.end())));
         script.find(ARBITER, 0, end).forEach(call -> script.add("members.arbiterOnly", "true", call.start()));
         return script.settings;
     }

@@ -1,7 +1,10 @@
 package dev.orrery.scenarios.config;
 
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.form.Flow;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,9 +17,9 @@ import java.util.stream.Stream;
  *
  * @param values the scenario's values, as for {@code --set}
  * @param notes lines that list what was taken and what is not simulated, and count the rest
- * @param warnings lines about settings that were not taken or that the product rejects, each with its location and a fix
+ * @param warnings lines about settings that the user should change, each with its location and a fix
  * @param unused a warning for each file from which nothing was taken, to print next to the verdict
- * @param voids the settings that the model omits although the result depends on them, each with a warning to print next to the verdict
+ * @param voids the inputs that Orrery cannot honour, by name, each with its location and a fix. They prevent a pass
  */
 public record ProductConfiguration(
         List<String> values,
@@ -37,9 +40,14 @@ public record ProductConfiguration(
         voids = Collections.unmodifiableMap(new LinkedHashMap<>(voids));
     }
 
-    /** Returns the {@code --set} values for a few lines in a product's own syntax, such as {@code ttl: 20}. */
-    public static List<String> valuesOf(String product, String lines) {
-        return read(product, List.of(new Source(product, lines, 1, true))).values();
+    /** Returns the {@code --set} values that change if a few lines in a product's own syntax, such as {@code ttl: 20}, are added to some files. */
+    public static List<String> valuesOf(String product, String lines, List<Source> files) {
+        List<String> before = read(product, files).values();
+        List<Source> changed = new ArrayList<>(files);
+        changed.add(new Source(product, lines, 1, true));
+        return read(product, changed).values().stream()
+                .filter(value -> !before.contains(value) && !value.startsWith(Report.NODES))
+                .toList();
     }
 
     /**
@@ -61,14 +69,9 @@ public record ProductConfiguration(
                     + candidates.get(0).name());
         }
         if (candidates.isEmpty()) {
-            String warning = files + ": found no simulated setting for " + names(Product.ALL)
+            String problem = files + ": found no simulated setting for " + names(Product.ALL)
                     + "; set system.like to read the file for one product";
-            return new ProductConfiguration(
-                    List.of(),
-                    List.of(),
-                    List.of(warning),
-                    List.of(unused(files, "the scenario's settings")),
-                    Map.of());
+            return new ProductConfiguration(List.of(), List.of(), List.of(), List.of(), Map.of(files, problem));
         }
         return read(candidates.get(0), product.isEmpty(), sources);
     }
@@ -85,34 +88,51 @@ public record ProductConfiguration(
             ProductFile file = ProductFile.of(source, product);
             List<Product> others = file.isRecognized() ? List.of() : recognized(List.of(source));
             if (others.isEmpty()) {
-                file.warnings().forEach(report::warn);
+                report.addAll(file.report());
                 files.add(file);
             } else {
-                report.warn(source.file() + " configures " + names(others) + ", but the scenario simulates "
-                        + product.name() + ", so the file is ignored; specify another file, or change system.like");
-                files.add(new ProductFile(source.file(), List.of(), List.of(), List.of(), false));
+                report.voidResult(
+                        source.file(),
+                        source.file() + " configures " + names(others) + ", but the scenario simulates "
+                                + product.name()
+                                + ", so the file is ignored; specify another file, or change system.like");
             }
         }
         Reading reading = new Reading(product, files, report);
         values.addAll(reading.options());
-        Topology.check(product, files, report);
+        Topology.complete(product, files, values, report);
         List<String> unused = new ArrayList<>();
         for (ProductFile file : files) {
             if (!reading.describe(file)) {
-                unused.add(unused(file.name(), "the defaults of " + product.name()));
+                unused.add("nothing was taken from " + file.name() + ", so the defaults of " + product.name()
+                        + " were used instead");
             }
         }
         return new ProductConfiguration(values, report.notes(), report.warnings(), unused, report.voids());
     }
 
-    /** Returns the warnings, followed by the {@link #verdictWarnings}. */
+    /** Returns the inputs that Orrery cannot honour, followed by the other warnings. */
     public List<String> allWarnings() {
-        return Stream.concat(warnings.stream(), verdictWarnings().stream()).toList();
+        return Stream.of(voids.values(), warnings, unused)
+                .flatMap(Collection::stream)
+                .toList();
     }
 
-    /** Returns the warnings that mean that a verdict is not about the files. */
-    public List<String> verdictWarnings() {
-        return Stream.concat(voids.values().stream(), unused.stream()).toList();
+    /**
+     * Returns this configuration for a scenario, with one more value for the inputs that cannot be honoured.
+     *
+     * @param conflicts the values that do not fit the scenario, like {@link #voids}
+     * @param set the values that the user set, which replace those that Orrery lacks
+     */
+    ProductConfiguration under(Map<String, String> conflicts, Overrides set) {
+        Map<String, String> open = new LinkedHashMap<>(voids);
+        open.putAll(conflicts);
+        set.arguments().forEach(argument -> open.remove(argument.substring(0, argument.indexOf('='))));
+        List<String> all = new ArrayList<>(values);
+        if (!open.isEmpty()) {
+            all.add("not-simulated=" + open.values().stream().map(Flow::quoted).toList());
+        }
+        return new ProductConfiguration(all, notes, warnings, unused, open);
     }
 
     private static List<Product> recognized(List<Source> sources) {
@@ -120,10 +140,6 @@ public record ProductConfiguration(
                 .filter(product -> sources.stream()
                         .anyMatch(source -> ProductFile.of(source, product).isRecognized()))
                 .toList();
-    }
-
-    private static String unused(String file, String instead) {
-        return "nothing was taken from " + file + ", so " + instead + " were used instead";
     }
 
     private static String names(List<Product> products) {

@@ -39,17 +39,15 @@ final class Reading {
         }
         for (ProductFile file : files) {
             for (Setting count : file.counts()) {
-                // One service is often an excerpt, so it does not contradict a member list.
-                if (!settings.containsKey(count.name()) || !count.value().equals("1")) {
+                // One service is often an excerpt, so it neither contradicts a member list nor shows the cluster's
+                // size.
+                if (!count.value().equals("1")
+                        || !(settings.containsKey(count.name()) || count.name().equals(Product.MEMBERS))) {
                     product.key(count).ifPresent(key -> count(key, count));
                 }
             }
         }
-        Setting members = settings.get(Product.MEMBERS);
-        if (members != null && Long.parseLong(members.word()) < 2) {
-            report.warn(members.place()
-                    + ": the file describes fewer than two servers, so the scenario's number of servers is used;"
-                    + " to simulate a single server, add --set system.nodes=1");
+        if ("0".equals(values.get(Product.MEMBERS))) {
             settings.remove(Product.MEMBERS);
             values.remove(Product.MEMBERS);
         }
@@ -61,8 +59,10 @@ final class Reading {
         if (listed == null) {
             take(key, count);
         } else if (!listed.word().equals(count.word())) {
-            report.warn(count.place() + ": the number of pods or services differs from the number of servers at "
-                    + listed.place() + ", which is used; to choose, add --set system.nodes=N");
+            report.voidResult(
+                    Report.NODES,
+                    count.place() + ": the number of pods or services differs from the number of servers at "
+                            + listed.place() + "; to choose, add --set system.nodes=N");
         }
     }
 
@@ -73,11 +73,14 @@ final class Reading {
         Setting setting = variables.resolve(written, report);
         Optional<String> value = key.parse(setting);
         String start = setting.place() + ": " + key.name();
+        String input = key.name().equals(Product.MEMBERS) ? Report.NODES : key.name();
         if (value.isEmpty()) {
-            report.warn(start + " is ignored, because "
-                    + (setting.value().contains("$")
-                            ? "its value comes from a variable or template; render the file, or add a file that defines the variable"
-                            : "Orrery cannot use its value; write " + key.expected()));
+            report.voidResult(
+                    input,
+                    start + " is ignored, because "
+                            + (setting.value().contains("$")
+                                    ? "its value comes from a variable or template; render the file, or add a file that defines the variable"
+                                    : "Orrery cannot use its value; write " + key.expected()));
             return;
         }
         key.raised(setting)
@@ -94,8 +97,10 @@ final class Reading {
                 && earlier.name().equals(setting.name())) {
             report.note(start + " replaces the value in line " + earlier.line());
         } else if (earlier != null) {
-            report.warn(start + " differs from the value at " + earlier.place()
-                    + "; all simulated servers use the last value, so make them equal, or choose with --set");
+            report.voidResult(
+                    input,
+                    start + " differs from the value at " + earlier.place()
+                            + ", but all simulated servers have the same settings; make the values equal, or remove one");
         }
         settings.put(
                 key.name(),
@@ -117,8 +122,10 @@ final class Reading {
                     usedKeys.addAll(rule.used());
                 });
             } catch (ArithmeticException tooLong) {
-                report.warn(place(rule) + ": the resulting duration is longer than a year, so " + name
-                        + " keeps its default; check the unit");
+                report.voidResult(
+                        name,
+                        place(rule) + ": the resulting duration is longer than a year, so " + name
+                                + " keeps its default; check the unit");
             }
         }
         for (YamlNode warning :
@@ -161,9 +168,11 @@ final class Reading {
             name.ifPresent(known -> notSimulated.putIfAbsent(known, known + " (line " + setting.line() + ")"));
             others += name.isPresent() ? 0 : 1;
             product.mentioned(setting)
-                    .ifPresent(key -> report.warn(setting.place() + ": " + key.name()
-                            + " is ignored here, because Orrery does not read it at this"
-                            + " path or in this form; check its spelling and indentation, or use --set"));
+                    .ifPresent(key -> report.voidResult(
+                            key.name(),
+                            setting.place() + ": " + key.name()
+                                    + " is ignored here, because Orrery does not read it at this"
+                                    + " path or in this form; check its spelling and indentation, or remove it"));
         }
         list(file, "took ", taken);
         list(file, "no effect with the other settings: ", idle);
@@ -187,7 +196,9 @@ final class Reading {
                     ? product.key(setting).orElseThrow().name().equals(name)
                     : product.sets(setting, name)) {
                 Setting actual = taken.orElseGet(() -> variables.resolve(setting, report));
-                if (actual.word().matches(Product.text(rule, "when"))) {
+                YamlNode condition = rule.find("if");
+                if (actual.word().matches(Product.text(rule, "when"))
+                        && (condition == null || new Rule(product, values).holds(condition))) {
                     report.voidResult(
                             actual, taken.isPresent() ? name + "=" + actual.word() : name, Product.text(rule, "why"));
                 }

@@ -41,6 +41,11 @@ final class Rule {
         return value(rule).filter(value -> !used.isEmpty());
     }
 
+    /** Returns whether a rule yields true, from the files or from the defaults. */
+    boolean holds(YamlNode rule) {
+        return value(rule).filter("true"::equals).isPresent();
+    }
+
     private Optional<String> value(YamlNode rule) {
         if (rule instanceof Sequence alternatives) {
             return alternatives.items().stream()

@@ -19,14 +19,29 @@ final class Topology {
         this.report = report;
     }
 
-    static void check(Product product, List<ProductFile> files, Report report) {
+    /** Reports what the files lack, and adds what follows from the product's defaults to the scenario's values. */
+    static void complete(Product product, List<ProductFile> files, List<String> values, Report report) {
         Topology topology = new Topology(product, files, report);
         if (product.isServer("redis")) {
             topology.sentinels();
         } else if (product.isServer("kafka")) {
             topology.controllers();
-            topology.replicationFactor();
+            topology.replicationFactor(values);
         }
+        if (values.stream().noneMatch(value -> value.startsWith(Report.NODES))) {
+            topology.singleServer();
+        }
+    }
+
+    private void singleServer() {
+        counts.stream()
+                .filter(count -> count.name().equals(Product.MEMBERS))
+                .findFirst()
+                .ifPresent(
+                        count -> report.voidResult(
+                                Report.NODES,
+                                count.place()
+                                        + ": the file has only one server, which may be a part of a cluster; add --set system.nodes=N with the number of servers"));
     }
 
     private void sentinels() {
@@ -59,18 +74,17 @@ final class Topology {
                                 "the loss of such a broker also stops the controllers, so no leader is elected; run three controllers"));
     }
 
-    private void replicationFactor() {
-        if (key("default.replication.factor").isEmpty()) {
-            // A producer's file says nothing about topics.
-            key("(?!acks).*")
-                    .or(() -> Stream.of("process.roles", "broker.id", "node.id", "log.dirs", "zookeeper.connect")
-                            .flatMap(this::named)
-                            .findFirst())
-                    .ifPresent(
-                            broker -> report.warn(
-                                    broker.file()
-                                            + ": default.replication.factor is not set, and Kafka's default is 1, but the simulation assumes a topic that is"
-                                            + " replicated to all brokers; set the factor, or add --set system.nodes=N with your topic's factor"));
+    private void replicationFactor(List<String> values) {
+        // A producer's file says nothing about topics.
+        Optional<Setting> broker = key("(?!acks).*")
+                .or(() -> Stream.of("process.roles", "broker.id", "node.id", "log.dirs", "zookeeper.connect")
+                        .flatMap(this::named)
+                        .findFirst());
+        if (broker.isPresent() && key("default.replication.factor").isEmpty()) {
+            report.note(
+                    broker.get().file()
+                            + ": default.replication.factor is not set, so Kafka's default of 1 is used; for a topic with another factor, add --set system.nodes=N");
+            values.add(Report.NODES + "=1");
         }
     }
 

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -168,11 +169,20 @@ public record BalanceRequest(
         }
         Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
         BalanceAnalysis analysis = new BalanceAnalysis(chosen, keys, name.isEmpty(), replication, ranks, progress);
-        SimulationReport simulation = simulated == null
-                ? null
-                : new SimulationReport(new PolicyComparison(chosen, simulated, activities.apply("simulating")));
-        return new BalanceReport(
-                analysis, limits, origin(name, command, traffic, warnings, simulation, observed), simulation, observed);
+        BalanceReport.Origin origin = origin(name, command, traffic, warnings, observed);
+        if (simulated == null) {
+            return new BalanceReport(analysis, limits, origin, null, observed);
+        }
+        // The logged load shows where the requests went, but not where a setting such as a cookie would send them after
+        // a change.
+        List<String> uncertainties = Stream.concat(
+                        origin.uncertainties().stream(), observed == null ? Stream.empty() : chosen.caveats().stream())
+                .filter(reason -> !group.isSimulated(reason))
+                .distinct()
+                .toList();
+        SimulationReport simulation = new SimulationReport(
+                new PolicyComparison(chosen, simulated, activities.apply("simulating")), uncertainties);
+        return new BalanceReport(analysis, limits, origin.warning(simulation.warnings()), simulation, observed);
     }
 
     private BalanceReport.Origin origin(
@@ -180,14 +190,10 @@ public record BalanceRequest(
             String command,
             TrafficReader.Traffic traffic,
             List<String> warnings,
-            @Nullable SimulationReport simulation,
             @Nullable ObservedLoad observed) {
         List<String> notes = new ArrayList<>(chosen.notes());
         traffic.notes().forEach(note -> notes.add(name + ": " + ControlCharacters.escape(note)));
         traffic.warnings().forEach(warning -> warnings.add(name + ": " + ControlCharacters.escape(warning)));
-        if (simulation != null) {
-            warnings.addAll(simulation.warnings());
-        }
         // A log can confirm only the configuration that wrote it.
         Set<String> caveats =
                 new LinkedHashSet<>(observed != null || traffic.confirmsPlacement() ? List.of() : chosen.caveats());

@@ -81,9 +81,9 @@ mongodb-7:
     load: the CPU time of a request is unknown, so set `cpu` in the scenario
 
 kafka-3.9:
-  settings: ["broker.session.timeout.ms=4000, broker.heartbeat.interval.ms=1000", "acks=all", "min.insync.replicas=2", "unclean.leader.election.enable=false", "log.flush.interval.messages=1"]
+  settings: ["broker.session.timeout.ms=4000, broker.heartbeat.interval.ms=1000", "acks=all", "acks=all, min.insync.replicas=2", "unclean.leader.election.enable=false", "log.flush.interval.messages=1"]
   assumes: >-
-    The topic is assumed to be replicated to all simulated brokers, although Kafka's default replication factor is 1.
+    Each simulated broker holds one replica of the partition.
     After a leader lost power, real brokers took 16.8 s to recover, and the model takes 8.7 s.
   cannot-say:
     "the leader's disk is full": a broker takes its log directory offline, which is not simulated

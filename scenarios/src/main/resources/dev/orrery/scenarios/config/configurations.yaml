@@ -9,9 +9,11 @@
 # options        A rule for each option. A rule is a sum of products, a range of two sums, a word, a table that selects a rule by a value ("*" matches any
 #                value), or a list whose first applicable rule is used. A rule applies if the file has a key that it uses, and the other keys have a `default`.
 # warnings       Rules that yield a message: a problem, a semicolon and a fix. A table may also select by a comparison with <.
-# not-simulated  Settings that affect failovers or durability, each with a pattern for the values that need no mention.
-# voids          Settings that the model omits although the result depends on them, so that an assessment cannot pass. `when` matches the value, and `why` has
-#                the consequence, a semicolon and a fix.
+# not-simulated  Settings that are only listed, unless they are also under `voids`, each with a pattern for the values that need no mention.
+# voids          Settings that the model cannot honour, so that no run can pass. `when` matches the value, `if` is a rule on other keys that must yield true,
+#                and `why` has the consequence, a semicolon and a fix.
+#
+# A product often applies a setting only for some values of another setting. Write such a rule as a table on that other setting.
 
 etcd-3.5:
   names: etcd
@@ -29,11 +31,13 @@ etcd-3.5:
     election-timeout: 1ms * election-timeout..2ms * election-timeout
     snapshot-after: snapshot-count
     pre-vote: pre-vote
-  warnings:
-    - election-timeout < 5 * heartbeat-interval: {true: "etcd does not start with an election-timeout below five heartbeat intervals; raise election-timeout or lower heartbeat-interval"}
-    - 50000 < election-timeout: {true: "etcd does not start with an election-timeout above 50000; lower it"}
   not-simulated: {unsafe-no-fsync: "false", quota-backend-bytes: "0", initial-election-tick-advance: "true", force-new-cluster: "false", config-file: ""}
   voids:
+    election-timeout:
+      when: ".+"
+      if: [{50000 < election-timeout: {true: true}}, election-timeout < 5 * heartbeat-interval]
+      why: "etcd starts only with an election-timeout from five heartbeat intervals to 50000; correct it"
+    heartbeat-interval: {when: ".+", if: election-timeout < 5 * heartbeat-interval, why: "etcd does not start with an election-timeout below five heartbeat intervals; lower heartbeat-interval"}
     unsafe-no-fsync: {when: "true", why: "a power loss can lose acknowledged writes; remove the setting"}
     force-new-cluster: {when: "true", why: "a member that restarts forms a separate cluster; remove the setting"}
 
@@ -42,7 +46,7 @@ consul-1.20:
   sections: '(consul\.)?(server\.)?(config\.)?'
   variables: CONSUL_
   keys:
-    members: {also: [bootstrap_expect, bootstrap-expect, bootstrapExpect, replicaCount, replicas, Replicas]}
+    members: {min: 0, also: [bootstrap_expect, bootstrap-expect, bootstrapExpect, replicaCount, replicas, Replicas]}
     raft_multiplier: {max: 10, means: {0: 5}, also: [performance.raft_multiplier, raftMultiplier]}
     raft_snapshot_threshold: {means: {0: 16384}}
     raft_trailing_logs: {means: {0: 10240}}
@@ -57,6 +61,9 @@ consul-1.20:
     pre-vote: {raft_prevote_disabled: {true: false, false: true}}
   not-simulated:
     {performance.rpc_hold_timeout: 7s, performance.leave_drain_time: 5s, leave_on_terminate: "false", autopilot.cleanup_dead_servers: "true", read_replica: "false", non_voting_server: "false"}
+  voids:
+    read_replica: {when: "true", why: "this server does not vote, but every simulated server does; specify the file of a voting server"}
+    non_voting_server: {when: "true", why: "this server does not vote, but every simulated server does; specify the file of a voting server"}
 
 zookeeper-3.9:
   names: zookeeper|zk|zoo
@@ -135,6 +142,7 @@ postgres-patroni:
     promotion-lag: maximum_lag_on_failover
     confirm: {synchronous_commit: {local: alone, false: alone, "*": {synchronous_mode: {true: standby, quorum: one, false: alone}}}}
     durable: {synchronous_commit: {false: false, "*": true}}
+    save-every: {synchronous_commit: {false: 600ms}}   # a commit is synced within three times wal_writer_delay
     min-replicas: {synchronous_commit: {local: [], false: [], "*": {synchronous_mode: {false: [], "*": {synchronous_mode_strict: {true: 1, false: 0}}}}}}
   warnings:
     - ttl < loop_wait + 2 * retry_timeout: {true: "loop_wait + 2 * retry_timeout exceeds ttl, so Patroni and the simulation lower loop_wait, and then retry_timeout; raise ttl to keep them"}
@@ -162,6 +170,14 @@ postgres-patroni:
     pause: {when: "true", why: "a paused cluster never fails over; run patronictl resume"}
     tags.nofailover: {when: "true", why: "this server is never promoted, but every simulated replica can be; remove the tag, or assess only the other servers"}
     tags.failover_priority: {when: "0|-[0-9]+", why: "this server is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
+    tags.nosync: {when: "true", if: {synchronous_mode: {true: true, quorum: true}}, why: "this server is never a synchronous standby, but every simulated replica can be; remove the tag, or assess only the other servers"}
+    synchronous_node_count: {when: "(?!1$).+", if: {synchronous_mode: {true: true, quorum: true}}, why: "a simulated commit waits for only one standby; set it to 1, or test the real servers"}
+    synchronous_commit: {when: remote_write, if: {synchronous_mode: {true: true, quorum: true}}, why: "a real standby acknowledges a commit before it syncs, but a simulated standby syncs first; set synchronous_commit to on"}
+    postgresql.parameters.synchronous_standby_names:
+      when: '(?!""$).+'
+      if: [{synchronous_mode: {true: false, quorum: false}}, true]
+      why: "real commits wait for these standbys, but simulated commits do not; use synchronous_mode instead"
+    standby_cluster.host: {when: '(?!""$).+', why: "a standby cluster accepts no writes; specify the files of the primary cluster"}
     postgresql.parameters.fsync: {when: "false", why: "a power loss can corrupt the database; set fsync to on"}
 
 redis-sentinel:
@@ -206,6 +222,7 @@ redis-sentinel:
     include: ""
   voids:
     sentinel.enabled: {when: "false", why: "without Sentinel the real cluster never fails over, but the simulated cluster does; enable Sentinel"}
+    no-appendfsync-on-rewrite: {when: "true", if: appendonly, why: "during a rewrite or a snapshot, a power loss can lose 30 s of writes; set it to no"}
     cluster-enabled: {when: "true", why: "Redis Cluster fails over without Sentinel, by other rules; test it on the real servers"}
     replica-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
     slave-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
@@ -217,12 +234,17 @@ mongodb-7:
   keys:
     members: {also: [replicaCount, replicas]}
     electionTimeoutMillis: {}
-    w: {words: [majority, 1, 0], also: [defaultWriteConcern.w, writeConcern.w]}
-    writeConcernMajorityJournalDefault: {words: [true, false]}
+    w: {words: [majority, 2, 1, 0], also: [defaultWriteConcern.w, writeConcern.w]}
+    j: {words: [true, false], also: [defaultWriteConcern.j, writeConcern.j]}
+    writeConcernMajorityJournalDefault: {default: true, words: [true, false]}
   options:
     nodes: members
-    confirm: {w: {majority: majority, 1: alone, 0: alone}}
-    durable: writeConcernMajorityJournalDefault
+    confirm: [{w: {majority: majority, 2: one, "*": alone}}, {j: {"*": alone}}]   # a write concern with only j has w: 1
+    durable: [j, {w: {majority: writeConcernMajorityJournalDefault, "*": false}}, writeConcernMajorityJournalDefault]
+    save-every:   # storage.journal.commitIntervalMs, for writes that do not wait for the journal
+      - {j: {false: 100ms, true: 0s}}
+      - {w: {majority: [], "*": 100ms}}
+      - {writeConcernMajorityJournalDefault: {false: 100ms}}
     heartbeat: 0.2ms * electionTimeoutMillis   # as in the defaults; a simulated replica needs four heartbeats within the timeout
     failover-after: 1ms * electionTimeoutMillis..1.15ms * electionTimeoutMillis
     renew-timeout: 1ms * electionTimeoutMillis
@@ -233,7 +255,6 @@ mongodb-7:
     members.secondaryDelaySecs: "0"
     members.slaveDelay: "0"
     readPreference: primary
-    journal: "true"
     heartbeatIntervalMillis: "2000"
     catchUpTimeoutMillis: "-1"
     chainingAllowed: "true"
@@ -242,6 +263,7 @@ mongodb-7:
     members.arbiterOnly: {when: "true", why: "an arbiter holds no data, but every simulated member does, and with an arbiter the default write concern is usually 1; replace the arbiter with a secondary"}
     members.priority: {when: "0", why: "a member with priority 0 is never elected, but every simulated member can be; raise the priority, or test the real servers"}
     members.votes: {when: "0", why: "a member without a vote does not count towards a majority; assess only the voting members"}
+    readPreference: {when: "(?!primary$).+", why: "real reads can be stale, but simulated reads go to the primary; use primary"}
     w: {when: "0", why: "the simulation uses w: 1, which loses fewer writes than w: 0; use w: majority"}
 
 kafka-3.9:
@@ -255,21 +277,21 @@ kafka-3.9:
     min.insync.replicas: {max: 100}
     replica.lag.time.max.ms: {}
     unclean.leader.election.enable: {words: [true, false]}
-    acks: {words: [all, -1, 1, 0]}
+    acks: {default: all, words: [all, -1, 1, 0]}
+    controlled.shutdown.enable: {words: [true, false]}
     default.replication.factor: {max: 100, also: [defaultReplicationFactor]}
     log.flush.interval.messages: {min: 0, means: {9223372036854775807: 0}, also: [logFlushIntervalMessages]}
   options:
-    nodes: [{members < default.replication.factor: {true: members}}, default.replication.factor, members]
+    nodes: [{members < default.replication.factor: {true: members}}, default.replication.factor]   # without the factor, Topology uses Kafka's default
     durable: {log.flush.interval.messages: {1: true, "*": false}}
     failover-after: 1ms * broker.session.timeout.ms
     renew-every: 1ms * broker.heartbeat.interval.ms
-    min-replicas: min.insync.replicas - 1
+    min-replicas: {acks: {0: [], 1: [], "*": min.insync.replicas - 1}}   # the model lowers it to the number of replicas
     max-lag: 1ms * replica.lag.time.max.ms
     confirm: {acks: {0: alone, 1: alone, "*": in-sync}}
     promote: {unclean.leader.election.enable: {true: any, false: latest}}
+    hand-over: {controlled.shutdown.enable: {true: stop, false: never}}
   warnings:
-    - broker.heartbeat.interval.ms < broker.session.timeout.ms: {false: "the broker's session expires between heartbeats; raise broker.session.timeout.ms above broker.heartbeat.interval.ms"}
-    - members < default.replication.factor: {true: "there are fewer brokers than default.replication.factor, so Kafka cannot create topics with it; add brokers, or lower the factor"}
     - 1 < log.flush.interval.messages: {true: "only a flush after every message is simulated, so a real broker may lose fewer writes; set log.flush.interval.messages=1 to lose none"}
   not-simulated:
     process.roles: broker|controller
@@ -277,6 +299,9 @@ kafka-3.9:
     zookeeper.connect: ""
     zookeeper.session.timeout.ms: ""
     log.flush.interval.ms: ""
-    controlled.shutdown.enable: "true"
   voids:
+    broker.session.timeout.ms: {when: ".+", if: broker.session.timeout.ms < broker.heartbeat.interval.ms + 1, why: "the broker's session expires between heartbeats; raise it above broker.heartbeat.interval.ms"}
+    broker.heartbeat.interval.ms: {when: ".+", if: broker.session.timeout.ms < broker.heartbeat.interval.ms + 1, why: "the broker's session expires between heartbeats; lower it below broker.session.timeout.ms"}
+    default.replication.factor: {when: ".+", if: members < default.replication.factor, why: "there are fewer brokers, so Kafka cannot create such a topic; add brokers, or lower the factor"}
+    zookeeper.connect: {when: '(?!""$).+', why: "with ZooKeeper, a failover waits for zookeeper.session.timeout.ms, but the model is KRaft; use KRaft, or test the real servers"}
     acks: {when: "0", why: "the simulation uses acks=1, which loses fewer writes than acks=0; use acks=all"}

@@ -83,7 +83,8 @@ final class AssessorTest {
             kafka-3.9        | min.insync.replicas=2                                 | FAIL
             """)
     void powerLossOfAllServersLosesUnflushedWrites(String product, String settings, Verdict verdict) {
-        Assessment assessment = assess(product, 3, settings, "", 1, SILENT, "all servers lose power");
+        // A power loss just after a background sync loses nothing, so one seed is not enough.
+        Assessment assessment = assess(product, 3, settings, "", 4, SILENT, "all servers lose power");
         assertEquals(1, assessment.tested().size());
         assertEquals(verdict, assessment.verdict());
     }
@@ -106,9 +107,9 @@ final class AssessorTest {
     @Test
     void settingThatStopsAllWritesIsNotAdvised() {
         Assessment assessment =
-                assess("kafka-3.9", 1, "", "min.insync.replicas=2", 1, SILENT, "the leader loses power");
+                assess("redis-sentinel", 1, "", "min-replicas-to-write 1", 1, SILENT, "the leader loses power");
         assertEquals(List.of(), assessment.mitigations());
-        assertEquals("requests fail even without a fault", assessment.rejected().get("min.insync.replicas=2"));
+        assertEquals("requests fail even without a fault", assessment.rejected().get("min-replicas-to-write 1"));
     }
 
     @Test
@@ -178,7 +179,7 @@ final class AssessorTest {
                                 Objects.requireNonNull(
                                         ScenarioReader.read("c", text).scenario()),
                                 text),
-                        ProductConfiguration.valuesOf(name, settings.replace(", ", "\n")))
+                        ProductConfiguration.valuesOf(name, settings.replace(", ", "\n"), List.of()))
                 .orElseThrow();
         return assess(cluster, Product.of(name, false), tried, seeds, progress, modes);
     }
@@ -194,7 +195,7 @@ final class AssessorTest {
                                 .filter(mode -> mode.name().equals("baseline")
                                         || List.of(modes).contains(mode.name()))
                                 .toList(),
-                        Remedy.all(product).stream()
+                        Remedy.all(product, List.of()).stream()
                                 .filter(remedy ->
                                         !tried.isEmpty() && remedy.setting().equals(tried))
                                 .toList());

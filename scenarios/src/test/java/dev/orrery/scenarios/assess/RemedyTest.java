@@ -29,7 +29,7 @@ final class RemedyTest {
     void eachProductHasSettingsThatItsScenarioAccepts(String product) {
         String text =
                 "name: c\nsystem: {like: " + product + "}\nworkload: {name: register, mix: {read: 1, write: 1}}\n";
-        List<Remedy> remedies = Remedy.all(Product.of(product, false));
+        List<Remedy> remedies = Remedy.all(Product.of(product, false), List.of());
         assertTrue(remedies.stream().anyMatch(remedy -> !remedy.setting().isEmpty()), remedies::toString);
         for (Remedy remedy : remedies) {
             assertFalse(remedy.values().isEmpty(), remedy::toString);
@@ -47,7 +47,7 @@ final class RemedyTest {
                         "synchronous_mode: true, synchronous_commit: on",
                         "--set workload.driver.attempt-timeout=100ms",
                         "--set " + Reproduction.quoted("workload.driver.retry={budget: 10%}")),
-                Remedy.all(Product.of("postgres-patroni", false)).stream()
+                Remedy.all(Product.of("postgres-patroni", false), List.of()).stream()
                         .map(Remedy::words)
                         .toList());
     }

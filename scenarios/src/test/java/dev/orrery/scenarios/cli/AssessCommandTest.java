@@ -68,10 +68,10 @@ final class AssessCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             etcd-3.5      | 1 | quota-backend-bytes: 9 | 0 | PASSED  all guarantees held      | nothing was taken
-            etcd-3.5      | 1 | election-timeout: 5s   | 0 | PASSED  all guarantees held      | election-timeout is ignored
-            etcd-3.5      | 1 | unsafe-no-fsync: true  | 3 | INCONCLUSIVE  no run failed, but the result depends on what is not simulated: unsafe-no-fsync | :1: unsafe-no-fsync is not simulated
+            etcd-3.5      | 1 | election-timeout: 5s   | 3 | INCONCLUSIVE  no run failed, but | election-timeout is ignored
+            etcd-3.5      | 1 | unsafe-no-fsync: true  | 3 | INCONCLUSIVE  no run failed, but | :1: unsafe-no-fsync is not simulated
             etcd-3.5      | 0 | pre-vote: true         | 3 | INCONCLUSIVE  no run failed, but no write succeeded | report
-            kafka-3.9     | 1 | acks: 0                | 1 | ; not simulated: acks=0          | :1: acks=0 is not simulated
+            kafka-3.9     | 1 | acks: 0                | 1 | guarantees violated              | :1: acks=0 is not simulated
             """)
     @Tag("long")
     void verdictSaysWhatItDoesNotCover(

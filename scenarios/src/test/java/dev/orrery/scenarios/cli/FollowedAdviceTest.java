@@ -84,6 +84,19 @@ final class FollowedAdviceTest {
                         "cpu.service-time=1ms",
                         "faults.0.slow.cost=1ms"),
                 advice(
+                        "add it to 'network.distances'",
+                        RAFT.replace("nodes: 3", "nodes: {count: 3, zones: [a, b, c]}")
+                                + "network: {distances: [{between: [a, b], latency: 9ms}, {between: [a, c], latency: 9ms}]}",
+                        "network.distances.2={between: [b, c], latency: 9ms}"),
+                advice(
+                        "remove 'network.distances', or use a 'profile' with one zone",
+                        PROXY + "profile: aws-three-zones\nthresholds: {op-latency.p99: '< 1s'}",
+                        "profile=aws-same-zone"),
+                advice(
+                        "write one fault for each server",
+                        RAFT + "faults: [{replace-node: [n1, n2], at: 1s}]",
+                        "faults=[{replace-node: n1, at: 1s}, {replace-node: n2, at: 4s}]"),
+                advice(
                         "use 'groups' or 'shape: zone'",
                         RAFT + "faults: [{partition: [n1, n2], at: 1s, for: 1s}]",
                         "faults.0.partition={shape: groups, groups: [[n1, n2], [n3]]}"),
@@ -150,6 +163,12 @@ final class FollowedAdviceTest {
                         RAFT.replace("raft-kv", "primary-copy")
                                 + "thresholds: {writes-lost: {limit: '<= 0', from: 1s}}",
                         "thresholds={writes-lost: '<= 0'}"),
+                advice(
+                        "for all zones: remove 'zone'",
+                        RAFT.replace("nodes: 3", "nodes: {count: 3, zones: [a]}")
+                                        .replace("20/s", "20/s, zone: a")
+                                + "thresholds: {several-leaders: {limit: '< 1s', zone: a}}",
+                        "thresholds={several-leaders: '< 1s'}"),
                 advice(
                         "use 'answered' to limit them",
                         RAFT + OUTAGE + "thresholds: {failed: '< 50%'}",

@@ -74,15 +74,15 @@ final class SetOptionTest {
     }
 
     @Test
-    void configurationOfAnotherProductLeavesAWarningAfterTheVerdict() throws IOException {
+    void configurationOfAnotherProductPreventsAPass() throws IOException {
         Path scenario = Files.writeString(
                 folder.resolve("etcd.yaml"),
                 "name: etcd\nsystem: {like: etcd-3.5, nodes: 3}\nduration: 1s\nworkload: {name: register}\n");
         Path configuration = Files.writeString(folder.resolve("patroni.yml"), "ttl: 30\n");
         Outcome outcome =
                 orrery("run", scenario.toString(), "--config", configuration.toString(), "--out", folder.toString());
-        assertTrue(outcome.out().startsWith("etcd  raft-kv"), outcome::toString);
-        assertTrue(outcome.err().strip().endsWith("so the defaults of etcd-3.5 were used instead"), outcome::toString);
+        assertEquals(3, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.out().contains("inputs-honoured"), outcome::toString);
     }
 
     @Test

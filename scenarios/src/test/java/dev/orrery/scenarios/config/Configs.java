@@ -34,6 +34,9 @@ final class Configs {
     }
 
     static String warnings(String product, String... texts) {
-        return String.join("\n", read(product, texts).warnings());
+        ProductConfiguration configuration = read(product, texts);
+        List<String> lines = new ArrayList<>(configuration.voids().values());
+        lines.addAll(configuration.warnings());
+        return String.join("\n", lines);
     }
 }

@@ -80,8 +80,8 @@ final class FormatsTest {
     }
 
     @Test
-    void singleComposeServiceKeepsTheNumberOfServers() {
-        assertEquals("failover-after=18s promote=any", values(KAFKA, """
+    void brokerWithoutAReplicationFactorHasOneReplica() {
+        assertEquals("failover-after=18s promote=any nodes=1", values(KAFKA, """
                 services:
                   kafka1:
                     image: apache/kafka:3.9.0
@@ -96,7 +96,7 @@ final class FormatsTest {
         assertEquals("nodes=2", values(KAFKA, """
                 services:
                   a: {image: "apache/kafka:3.9.0"}
-                  b: {image: "apache/kafka:3.9.0"}
+                  b: {image: "apache/kafka:3.9.0", environment: {KAFKA_DEFAULT_REPLICATION_FACTOR: 3}}
                   c: {image: "apache/kafka:3.9.0", environment: {KAFKA_PROCESS_ROLES: controller}}
                   kafka-zookeeper: {image: zookeeper}
                   web: {image: example/kafka-ui}

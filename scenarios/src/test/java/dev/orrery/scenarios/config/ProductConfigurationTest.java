@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.scenarios.invocation.UsageException;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,14 +30,10 @@ final class ProductConfigurationTest {
     }
 
     @Test
-    void fileOfAnotherProductIsIgnored() {
+    void fileOfAnotherProductCannotBeHonoured() {
         ProductConfiguration configuration = read(ETCD, "replicaCount: 5\ntickTime: 1000\n");
         assertEquals(List.of(), configuration.values());
-        assertEquals(
-                List.of(
-                        "a configures zookeeper-3.9, but the scenario simulates etcd-3.5, so the file is ignored; specify another file, or change system.like",
-                        "nothing was taken from a, so the defaults of etcd-3.5 were used instead"),
-                configuration.allWarnings());
+        assertEquals(Set.of("a"), configuration.voids().keySet());
     }
 
     @Test
@@ -59,6 +56,14 @@ final class ProductConfigurationTest {
     @Test
     void settingsOfSeveralFilesAreCombined() {
         assertEquals("storage=log durable=true", values(REDIS, "appendonly yes", "appendfsync always"));
+    }
+
+    @Test
+    void remedyIsTranslatedTogetherWithTheFiles() {
+        Source broker = new Source("a", "acks=1\nmin.insync.replicas=2\ndefault.replication.factor=3", 1, true);
+        assertEquals(
+                List.of("system.options.min-replicas=1", "system.options.confirm=in-sync"),
+                ProductConfiguration.valuesOf(Configs.KAFKA, "acks=all", List.of(broker)));
     }
 
     @Test

@@ -38,7 +38,7 @@ final class RulesTest {
             postgres-patroni | synchronous_mode: quorum                         | confirm=one
             postgres-patroni | synchronous_mode: on~synchronous_mode_strict: on | confirm=standby min-replicas=1
             postgres-patroni | synchronous_mode: off~synchronous_mode_strict: on | confirm=alone
-            postgres-patroni | synchronous_commit = off                         | confirm=alone durable=false
+            postgres-patroni | synchronous_commit = off                         | confirm=alone durable=false save-every=600ms
             postgres-patroni | maximum_lag_on_failover: 0                       | promotion-lag=1
             redis-sentinel   | down-after-milliseconds 5000                     | failover-after=5s
             redis-sentinel   | SENTINEL monitor m 192.0.2.1 6379 3              | quorum=3
@@ -52,9 +52,16 @@ final class RulesTest {
             redis-sentinel   | appendfsync always                               | ``
             redis-sentinel   | save 3600 1~save 300 100 60 10000                | storage=snapshot save-every=5m
             redis-sentinel   | save 60 1~save ""                                | storage=none save-every=0s
-            mongodb-7        | w: majority                                      | confirm=majority
-            mongodb-7        | "w" : 1,                                         | confirm=alone
-            mongodb-7        | URI=mongodb://a,b/db?replicaSet=r&w=1            | confirm=alone
+            mongodb-7        | w: majority                                      | confirm=majority durable=true
+            mongodb-7        | {"defaultWriteConcern": {"w": 1, "j": true}}     | confirm=alone durable=true save-every=0s
+            mongodb-7        | URI=mongodb://a/db?w=1&journal=true              | confirm=alone durable=true save-every=0s
+            mongodb-7        | URI=mongodb://a/db?journal=true                  | confirm=alone durable=true save-every=0s
+            mongodb-7        | URI=mongodb://a/db?w=majority&journal=false      | confirm=majority durable=false save-every=100ms
+            mongodb-7        | db.adminCommand({defaultWriteConcern: {j: true, w: 2}}) | confirm=one durable=true save-every=0s
+            mongodb-7        | w: 1~writeConcernMajorityJournalDefault: true    | confirm=alone durable=false save-every=100ms
+            mongodb-7        | writeConcernMajorityJournalDefault: false        | durable=false save-every=100ms
+            mongodb-7        | "w" : 1,                                         | confirm=alone durable=false save-every=100ms
+            mongodb-7        | URI=mongodb://a,b/db?replicaSet=r&w=1            | confirm=alone durable=false save-every=100ms
             mongodb-7        | electionTimeoutMillis: 5000                      | heartbeat=1s failover-after=5s..5.75s renew-timeout=5s
             zookeeper-3.9    | ZOO_SERVERS=server.1=a:1:2;2181 server.2=b:1:2;2181 server.3=c:1:2;2181 | nodes=3
             zookeeper-3.9    | ZOOKEEPER_SERVERS=a:1:2;b:1:2;c:1:2              | nodes=3
@@ -66,19 +73,25 @@ final class RulesTest {
             redis-sentinel   | cluster: {slaveCount: 3}                         | nodes=4
             redis-sentinel   | configmap: appendonly yes                        | storage=log durable=false save-every=1s
             redis-sentinel   | sentinel: {replicas: 5, customConfig: [down-after-milliseconds 900]}~redis: {replicas: 2} | nodes=2 monitors=5 failover-after=900ms
-            mongodb-7        | rs.initiate({members: [{host: 'a'}, {host: 'b'}]})~db.adminCommand({defaultWriteConcern: {w: 1}}) | nodes=2 confirm=alone
+            mongodb-7        | rs.initiate({members: [{host: 'a'}, {host: 'b'}]})~db.adminCommand({defaultWriteConcern: {w: 1}}) | nodes=2 confirm=alone durable=false save-every=100ms
             mongodb-7        | rs.initiate({members: [{host: 'a'}, {host: 'b'}]})~// db.adminCommand({defaultWriteConcern: {w: 1}}) | nodes=2
-            mongodb-7        | services: {app: {environment: {URL: 'mongodb://a/db?w=1'}}} | confirm=alone
+            mongodb-7        | services: {app: {environment: {URL: 'mongodb://a/db?w=1'}}} | confirm=alone durable=false save-every=100ms
             mongodb-7        | replicaCount: 2~arbiter: {enabled: true}         | nodes=3
             mongodb-7        | replicaCount: 2~arbiter: {enabled: false}        | nodes=2
             mongodb-7        | replicaSet: {replicas: {secondary: 3, arbiter: 1}} | nodes=5
             kafka-3.9        | replicas: 3~default.replication.factor: 1        | nodes=1
             kafka-3.9        | replicas: 2~default.replication.factor: 3        | nodes=2
-            kafka-3.9        | log.flush.interval.messages=1                    | durable=true
+            kafka-3.9        | log.flush.interval.messages=1                    | durable=true nodes=1
             kafka-3.9        | acks=0                                           | confirm=alone
+            kafka-3.9        | acks=1~min.insync.replicas=2~default.replication.factor=3 | nodes=3 confirm=alone
+            kafka-3.9        | acks=all~min.insync.replicas=2~default.replication.factor=3 | nodes=3 min-replicas=1 confirm=in-sync
+            kafka-3.9        | broker.id=1                                      | nodes=1
+            kafka-3.9        | controlled.shutdown.enable=false                 | hand-over=never nodes=1
+            consul-1.20      | bootstrap_expect = 1                             | nodes=1
+            consul-1.20      | bootstrap_expect = 0                             | ``
             kafka-3.9        | acks=1                                           | confirm=alone
-            kafka-3.9        | broker.heartbeat.interval.ms=1000                | renew-every=1s
-            kafka-3.9        | min.insync.replicas=2~replica.lag.time.max.ms=10000 | min-replicas=1 max-lag=10s
+            kafka-3.9        | broker.heartbeat.interval.ms=1000                | renew-every=1s nodes=1
+            kafka-3.9        | min.insync.replicas=2~replica.lag.time.max.ms=10000 | min-replicas=1 max-lag=10s nodes=1
             """)
     void settingsBecomeOptions(String product, String lines, String options) {
         assertEquals(options, values(product, lines.replace('~', '\n')));
@@ -86,12 +99,10 @@ final class RulesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            etcd-3.5         | election-timeout: 300           | a:1: etcd does not start with an election-timeout below five heartbeat intervals
             etcd-3.5         | election-timeout: 5s            | a:1: election-timeout is ignored, because Orrery cannot use its value; write an integer
             etcd-3.5         | election_timeout: 5000          | a:1: election-timeout is ignored here
             etcd-3.5         | election-timeout: 5,000         | a:1: election-timeout is ignored, because
             consul-1.20      | raft_multiplier = 11            | a:1: raft_multiplier is ignored, because Orrery cannot use its value; write an integer from 1 to 10
-            consul-1.20      | bootstrap_expect = 1            | a:1: the file describes fewer than two servers
             zookeeper-3.9    | tickTime=999999999~syncLimit=999999999 | a:1: the resulting duration is longer than a year
             postgres-patroni | ttl: 10~loop_wait: 2~retry_timeout: 3 | a:1: ttl is below the minimum, so the product and the simulation use 20
             postgres-patroni | ttl: 20                         | a:1: loop_wait + 2 * retry_timeout exceeds ttl
@@ -99,9 +110,6 @@ final class RulesTest {
             redis-sentinel   | save 60                         | a:1: save is ignored, because
             redis-sentinel   | services:~cache:~image: redis   | a:1: services is empty, so the servers are not counted
             redis-sentinel   | cluster: {slaveCount: 2}~sentinel: {enabled: true} | a:1: with Sentinel, slaveCount includes the primary in some versions
-            kafka-3.9        | min.insync.replicas=2           | a: default.replication.factor is not set, and Kafka's default is 1
-            kafka-3.9        | broker.id=1                     | a: default.replication.factor is not set
-            kafka-3.9        | replicas: 2~default.replication.factor: 3 | a:1: there are fewer brokers than default.replication.factor
             kafka-3.9        | log.flush.interval.messages=10  | a:1: only a flush after every message is simulated
             """)
     void questionableSettingIsReportedWithItsLine(String product, String lines, String start) {
@@ -113,7 +121,7 @@ final class RulesTest {
     @CsvSource(delimiter = '|', textBlock = """
             kafka-3.9      | acks=all
             kafka-3.9      | broker.id=1~default.replication.factor=3
-            redis-sentinel | services:~  cache:~    image: redis~    scale: 2
+            redis-sentinel | services:~  cache:~    image: redis~    scale: 2~  sentinel:~    image: redis
             """)
     void soundSettingsHaveNoWarning(String product, String lines) {
         assertEquals("", warnings(product, lines.replace('~', '\n')));
@@ -138,9 +146,37 @@ final class RulesTest {
             mongodb-7        | architecture: standalone~arbiter: {enabled: true}          | ``
             redis-sentinel   | sentinel: {enabled: false}                                 | sentinel.enabled=false
             redis-sentinel   | services: {a: {image: redis}, b: {image: redis}}           | Redis without Sentinel
-            redis-sentinel   | services: {a: {image: redis}, sentinel: {image: redis}}    | ``
+            redis-sentinel   | services: {a: {image: redis, scale: 2}, sentinel: {image: redis}} | ``
             redis-sentinel   | appendonly yes                                             | ``
             kafka-3.9        | acks=0                                                     | acks=0
+            etcd-3.5         | election-timeout: 300                                      | election-timeout=300
+            etcd-3.5         | election-timeout: 500                                      | ``
+            etcd-3.5         | election-timeout: 50001                                    | election-timeout=50001
+            etcd-3.5         | heartbeat-interval: 201                                    | heartbeat-interval=201
+            etcd-3.5         | election-timeout: 5s                                       | election-timeout
+            etcd-3.5         | election_timeout: 5000                                     | election-timeout
+            etcd-3.5         | services: {a: {image: etcd}}                               | system.nodes
+            consul-1.20      | read_replica = true                                        | read_replica
+            postgres-patroni | synchronous_mode: on~synchronous_node_count: 2             | synchronous_node_count
+            postgres-patroni | synchronous_mode: on~synchronous_node_count: 1             | ``
+            postgres-patroni | synchronous_node_count: 2                                  | ``
+            postgres-patroni | synchronous_mode: on~synchronous_commit: remote_write      | synchronous_commit=remote_write
+            postgres-patroni | synchronous_commit: remote_write                           | ``
+            postgres-patroni | synchronous_mode: on~tags: {nosync: true}                  | tags.nosync
+            postgres-patroni | tags: {nosync: true}                                       | ``
+            postgres-patroni | postgresql: {parameters: {synchronous_standby_names: b}}   | postgresql.parameters.synchronous_standby_names
+            postgres-patroni | postgresql: {parameters: {synchronous_standby_names: ''}}  | ``
+            postgres-patroni | synchronous_mode: on~postgresql: {parameters: {synchronous_standby_names: b}} | ``
+            postgres-patroni | standby_cluster: {host: a}                                 | standby_cluster.host
+            redis-sentinel   | appendonly yes~no-appendfsync-on-rewrite yes               | no-appendfsync-on-rewrite
+            redis-sentinel   | no-appendfsync-on-rewrite yes                              | ``
+            mongodb-7        | URI=mongodb://a/db?readPreference=nearest                  | readPreference
+            mongodb-7        | URI=mongodb://a/db?readPreference=primary                  | ``
+            kafka-3.9        | replicas: 2~default.replication.factor: 3                  | default.replication.factor=3
+            kafka-3.9        | replicas: 3~default.replication.factor: 3                  | ``
+            kafka-3.9        | broker.heartbeat.interval.ms=9000                          | broker.heartbeat.interval.ms=9000
+            kafka-3.9        | zookeeper.connect=a:2181                                   | zookeeper.connect
+            kafka-3.9        | services: {a: {image: kafka}}                              | ``
             kafka-3.9        | acks=0~acks=all                                            | ``
             kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b     | a quorum of fewer than three combined broker/controllers
             kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b,3@c | ``
@@ -156,7 +192,7 @@ final class RulesTest {
 
     @Test
     void sentinelsMayBeInAnotherFile() {
-        assertTrue(Configs.read(REDIS, "services: {a: {image: redis}}", "sentinel monitor m a 6379 2")
+        assertTrue(Configs.read(REDIS, "services: {a: {image: redis, scale: 2}}", "sentinel monitor m a 6379 2")
                 .voids()
                 .isEmpty());
     }

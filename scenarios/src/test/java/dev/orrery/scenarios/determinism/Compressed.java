@@ -53,6 +53,7 @@ final class Compressed {
                 scenario.thresholds(),
                 scenario.expectedFailure(),
                 scenario.hunt(),
+                scenario.notSimulated(),
                 scenario.defaults());
     }
 

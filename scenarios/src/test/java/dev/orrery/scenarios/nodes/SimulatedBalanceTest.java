@@ -259,6 +259,30 @@ final class SimulatedBalanceTest {
         assertTrue(report.at("/simulation/headroomIsBound").asBoolean());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            upstream u { server a; server b; } server { location / { limit_req zone=z; proxy_pass http://u; } } | --quiet    | true
+            upstream u { server a; server b; } server { location / { proxy_pass http://u; } }                   | --quiet    | false
+            upstream u { server a; server b; }                                                                  | --then=a,b | true
+            backend u~server a x:1 maxqueue 5~server b x:2                                                      | --quiet    | true
+            backend u~cookie id insert~server a x:1 cookie a~server b x:2 cookie b                              | --quiet    | true
+            backend u~balance uri~hash-type consistent~hash-balance-factor 150~server a x:1~server b x:2        | --quiet    | false
+            backend u~balance url_param absent~server a x:1~server b x:2                                        | --quiet    | false
+            """)
+    void inputThatIsNotSimulatedWithholdsEveryPrediction(String configuration, String option, boolean isWithheld)
+            throws IOException {
+        List<String> log = new ArrayList<>(log(40, 200));
+        log.add("8000,100,/?absent=1,192.0.2.1");
+        JsonNode report = simulate(configuration, log, "--workers=1", option);
+
+        assertEquals(
+                List.of(isWithheld, isWithheld, isWithheld),
+                List.of(
+                        report.at("/simulation/brokenAssumptions").toString().contains("inputs-honoured"),
+                        report.at("/simulation/headroom").isNull(),
+                        own(report, "dead server").get("withheld").asBoolean()));
+    }
+
     @Test
     void upgradedConnectionIsNotReplayed() throws IOException {
         List<String> log = List.of("start_ms,duration_ms,url,status", "0,9,/,200", "5,900000,/,101", "50,9,/,200");

@@ -219,7 +219,7 @@ public sealed interface ProcessFault extends FaultAction {
      * messages take time anyway, each takes {@code factor} times as long instead.
      *
      * @param factor slowdown of handlers, from 2 to 1,000,000. Overlapping factors multiply
-     * @param cost duration of a handler at full speed, in nanoseconds, from 1 to 1s; by default 100us
+     * @param cost duration of a handler at full speed, in nanoseconds, up to 1s; 0 if it is unknown, which stands for {@link #COST}
      */
     record Slow(long factor, long cost) implements ProcessFault {
         /** The default duration of a handler in nanoseconds. */
@@ -230,7 +230,7 @@ public sealed interface ProcessFault extends FaultAction {
         /** Creates a fault after checking its numbers. */
         public Slow {
             between(2, 1_000_000, "a factor", factor);
-            between(1, 1_000_000_000L, "the handler cost in nanoseconds", cost);
+            between(0, 1_000_000_000L, "the handler cost in nanoseconds", cost);
         }
 
         @Override
@@ -245,7 +245,10 @@ public sealed interface ProcessFault extends FaultAction {
             if (node.simulation.hasCpu(node.node)) {
                 node.simulation.slowCpu(node.node, times);
             } else {
-                long most = node.all(Slow.class).mapToLong(Slow::cost).max().orElse(0);
+                long most = node.all(Slow.class)
+                        .mapToLong(slow -> slow.cost == 0 ? COST : slow.cost)
+                        .max()
+                        .orElse(0);
                 node.simulation.slow(
                         node.node,
                         most == 0 ? 0 : Math.min(MAX_HANDLER_NANOS, most * Math.min(times, MAX_HANDLER_NANOS / most)));

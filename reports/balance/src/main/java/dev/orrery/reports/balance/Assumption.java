@@ -1,24 +1,37 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.reports.latency.LogFindings;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.log.LoggedRequest;
 import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.scenarios.queueing.ServerLog;
+import dev.orrery.sim.history.ControlCharacters;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The conditions under which a replay predicts a real pool. Each is tested against the log or the configuration. */
 enum Assumption {
+    INPUTS_HONOURED,
     INDEPENDENT_SERVERS,
     STEADY_SERVERS,
     OPEN_ARRIVALS,
     KEYS_CAN_MOVE;
 
-    /** Returns the finding for each assumption that does not hold. */
-    static Map<Assumption, String> brokenIn(PolicyComparison comparison) {
+    /**
+     * Returns the finding for each assumption that does not hold.
+     *
+     * @param uncertainties the reasons why no threshold can pass, which also rule out a prediction
+     */
+    static Map<Assumption, String> brokenIn(PolicyComparison comparison, List<String> uncertainties) {
         Map<Assumption, String> broken = new EnumMap<>(Assumption.class);
+        Stream.concat(uncertainties.stream(), notSimulated(comparison).stream())
+                .reduce((inputs, input) -> inputs + "; " + input)
+                .ifPresent(inputs ->
+                        broken.put(INPUTS_HONOURED, "The simulation cannot honour its input: " + inputs + "."));
         List<LoggedRequest> work = comparison.pool.withoutWaiting();
         if (comparison.pool.sharesAQueue()) {
             broken.put(
@@ -51,9 +64,28 @@ enum Assumption {
         return broken;
     }
 
+    /** Returns the inputs that the replay omits, each with a fix. */
+    private static List<String> notSimulated(PolicyComparison comparison) {
+        List<String> inputs = new ArrayList<>();
+        List<String> omitted = comparison.input.group().rules().omitted();
+        if (!omitted.isEmpty()) {
+            inputs.add("it omits " + ControlCharacters.escape(String.join(", ", omitted))
+                    + " (to predict the pool without that, remove it from a copy of the configuration)");
+        }
+        if (comparison.input.then() != null) {
+            inputs.add("it omits --then (specify those servers with --nodes instead)");
+        }
+        long upgraded = comparison.settings.window().upgraded;
+        if (upgraded > 0) {
+            inputs.add("it omits " + Format.count(upgraded, "upgraded connection")
+                    + " (to predict the pool without them, remove the lines with status 101 from a copy of the log)");
+        }
+        return inputs;
+    }
+
     /** Returns whether the capacity that the model infers rests on this assumption. */
     boolean decidesCapacity() {
-        return this == INDEPENDENT_SERVERS || this == STEADY_SERVERS;
+        return this == INPUTS_HONOURED || this == INDEPENDENT_SERVERS || this == STEADY_SERVERS;
     }
 
     @Override

@@ -134,8 +134,10 @@ final class BackendFilter {
     List<String> doubts() {
         List<String> doubts = warnings(kept / REQUESTS_PER_STRAY);
         if (keyless > kept / REQUESTS_PER_STRAY) {
-            doubts.add("the load omits " + Format.count(keyless) + " of " + Format.count(kept, "request")
-                    + ", which have no key. To check only the requests with a key, filter the log");
+            String doubt = "the load omits " + Format.count(keyless) + " of " + Format.count(kept, "request")
+                    + ", which have no key. To check only the requests with a key, filter the log";
+            doubts.add(doubt);
+            group.simulates(doubt);
         }
         return doubts;
     }

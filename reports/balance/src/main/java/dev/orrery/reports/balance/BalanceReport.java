@@ -39,6 +39,16 @@ public final class BalanceReport {
         public List<String> uncertainties() {
             return Stream.concat(doubts.stream(), caveats.stream()).toList();
         }
+
+        /** Returns this source with more warnings. */
+        public Origin warning(List<String> more) {
+            return new Origin(
+                    command,
+                    notes,
+                    Stream.concat(warnings.stream(), more.stream()).toList(),
+                    doubts,
+                    caveats);
+        }
     }
 
     private final BalanceAnalysis analysis;

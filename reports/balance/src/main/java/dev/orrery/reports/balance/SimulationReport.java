@@ -9,7 +9,6 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.queueing.ServerModel;
-import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -38,15 +37,19 @@ public final class SimulationReport {
     private final Headroom headroom;
     private final Map<Assumption, String> broken;
 
-    /** Presents the results of the runs. */
-    public SimulationReport(PolicyComparison comparison) {
+    /**
+     * Presents the results of the runs.
+     *
+     * @param uncertainties the reasons why no threshold can pass, which also rule out a prediction
+     */
+    public SimulationReport(PolicyComparison comparison, List<String> uncertainties) {
         this.comparison = comparison;
         scenario = comparison.scenarios.get(0);
         pool = comparison.pool;
         headroom = Headroom.of(comparison);
         baseline = comparison.results.get(0);
         fit = new LogFit(comparison);
-        broken = Assumption.brokenIn(comparison);
+        broken = Assumption.brokenIn(comparison, uncertainties);
     }
 
     /** Returns the policy and the simulated traffic, in one line. */
@@ -331,17 +334,6 @@ public final class SimulationReport {
                             + " A shared bottleneck or waiting clients may go unnoticed."
                             + " Log the server, and times in milliseconds:"
                             + " $upstream_addr, $msec and $request_time in nginx, or option httplog in HAProxy");
-        }
-
-        List<String> omitted = new ArrayList<>(comparison.input.group().rules().omitted());
-        if (comparison.input.then() != null) {
-            omitted.add("--then");
-        }
-        if (comparison.settings.window().upgraded > 0) {
-            omitted.add(Format.count(comparison.settings.window().upgraded, "upgraded connection") + " (status 101)");
-        }
-        if (!omitted.isEmpty()) {
-            warnings.add("the simulation ignores " + ControlCharacters.escape(String.join(", ", omitted)));
         }
         if (comparison.entries.size() < MIN_REQUESTS) {
             warnings.add("p99 is a rough estimate with only " + Format.count(comparison.entries.size(), "request"));

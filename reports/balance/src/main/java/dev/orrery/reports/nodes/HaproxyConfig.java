@@ -131,6 +131,7 @@ final class HaproxyConfig {
                     + (applies
                             ? " is not modelled in the placement of keys; only balance --simulate shows its effect"
                             : " has no effect without 'hash-type consistent'"));
+            group.simulates(warnings.get(warnings.size() - 1));
         }
         group.ignored(disabled, "disabled server");
         return group;

@@ -46,6 +46,8 @@ public final class NodeGroup {
     final List<String> ambiguities = new ArrayList<>();
     final Set<String> assumptions = new LinkedHashSet<>();
     final List<String> ineffective = new ArrayList<>();
+
+    private final List<String> simulated = new ArrayList<>();
     final List<String> failedMasters = new ArrayList<>();
     final ProxyRules rules = new ProxyRules();
 
@@ -270,6 +272,16 @@ public final class NodeGroup {
     /** Returns the reasons why the real product may place keys differently. */
     public List<String> caveats() {
         return List.copyOf(warnings);
+    }
+
+    /** Records that a reason to doubt the placement of keys does not apply to a simulation, which models it. */
+    public void simulates(String caveat) {
+        simulated.add(caveat);
+    }
+
+    /** Returns whether {@link #simulates} recorded a caveat, which may start with the name of its file. */
+    public boolean isSimulated(String caveat) {
+        return simulated.stream().anyMatch(caveat::endsWith);
     }
 
     /** Returns what is taken for granted because the source does not say. */

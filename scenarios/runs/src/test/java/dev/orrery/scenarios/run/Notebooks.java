@@ -92,6 +92,7 @@ public final class Notebooks {
                 thresholds,
                 expectedFailure,
                 false,
+                List.of(),
                 ReleaseDefaults.CURRENT);
         return Subject.of(scenario, "name: notebook\n");
     }

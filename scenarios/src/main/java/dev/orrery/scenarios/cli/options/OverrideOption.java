@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.scenarios.config.ConfigurationFiles;
 import dev.orrery.scenarios.config.ProductConfiguration;
+import dev.orrery.scenarios.config.Source;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
@@ -40,6 +41,7 @@ public final class OverrideOption {
                     + " Compose file or a start command. Prints the settings that it uses. Can be repeated.")
     private List<Path> configurations = List.of();
 
+    private List<Source> sources = List.of();
     private ProductConfiguration configuration = ProductConfiguration.NONE;
 
     /**
@@ -53,7 +55,8 @@ public final class OverrideOption {
         if (configurations.isEmpty()) {
             return set;
         }
-        configuration = ConfigurationFiles.read(configurations, scenario, set);
+        sources = configurations.stream().map(ConfigurationFiles::source).toList();
+        configuration = ConfigurationFiles.read(sources, scenario, set);
         configuration.notes().forEach(spec.commandLine().getErr()::println);
         warn(configuration.warnings());
         Set<String> all = new LinkedHashSet<>(configuration.values());
@@ -67,9 +70,14 @@ public final class OverrideOption {
         return configuration;
     }
 
-    /** Warns about unused files, and settings that void the result. Call this next to the verdict, which may otherwise seem to be about the files. */
+    /** Returns the texts of the configuration files that {@link #values} read. */
+    public List<Source> sources() {
+        return sources;
+    }
+
+    /** Warns about unused files. Call this next to the verdict, which may otherwise seem to be about the files. */
     public void warnOfUnusedFiles() {
-        warn(configuration.verdictWarnings());
+        warn(configuration.unused());
     }
 
     /** Prints warnings about the files, after any pending output. */

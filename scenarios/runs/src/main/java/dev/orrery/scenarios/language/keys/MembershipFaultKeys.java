@@ -89,7 +89,7 @@ final class MembershipFaultKeys {
         return new FaultForm(
                         "replace-node",
                         "Kills a server permanently, starts a new server, and asks the system to replace the old one"
-                                + " with it. If there are several targets, only the first one is replaced.")
+                                + " with it. With several targets, only the first one is replaced, and the run is inconclusive.")
                 .atOnce()
                 .key(name)
                 .rule((values, scope) -> checkNewName(values, scope, name))

@@ -20,6 +20,7 @@ import dev.orrery.sim.fault.ProcessFault.Timeout;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.time.DurationRange;
 import java.util.List;
+import java.util.Objects;
 
 /** Keys of the faults of processes. */
 final class ProcessFaultKeys {
@@ -106,7 +107,7 @@ final class ProcessFaultKeys {
                         Slow::cost,
                         "The time that a handler takes at full speed, at most 1s. Not allowed with 'cpu', which"
                                 + " already sets the processing time.")
-                .defaultValue("100us")
+                .whenOmitted(0L, "100us, a guess with which a threshold cannot pass")
                 .examples("1ms", "5ms");
         return new FaultForm(
                         "slow",
@@ -118,7 +119,10 @@ final class ProcessFaultKeys {
                 .key(cost)
                 .rule((values, scope) -> Limits.atMost(values, scope, cost, 1_000_000_000L))
                 .rule((values, scope) -> {
-                    if (values.has(cost) && scope.known(Facts.CPU).isPresent()) {
+                    // The plan of a run has this cost for each random fault.
+                    if (values.has(cost)
+                            && !Objects.equals(values.find(cost), Slow.COST)
+                            && scope.known(Facts.CPU).isPresent()) {
                         scope.problem(
                                 ProblemCode.NEEDS_ANOTHER_KEY,
                                 values.keyAt(cost),

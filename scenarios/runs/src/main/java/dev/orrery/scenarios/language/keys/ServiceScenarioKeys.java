@@ -186,6 +186,7 @@ final class ServiceScenarioKeys {
                 values.get(ScenarioKeys.THRESHOLDS),
                 Optional.of(values.get(EXPECT)).filter(check -> !check.equals(RunOutcome.PASS)),
                 false,
+                List.of(),
                 ReleaseDefaults.CURRENT);
     }
 

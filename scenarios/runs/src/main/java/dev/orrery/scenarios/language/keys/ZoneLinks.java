@@ -1,10 +1,13 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Scope;
+import dev.orrery.sim.fault.MembershipFault.AddNode;
+import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.network.NetworkConfig.Distance;
 import dev.orrery.sim.random.Distribution;
@@ -22,7 +25,7 @@ import java.util.Set;
  * @param servers the zones of the servers, including the servers that faults add
  * @param clients the zones of the clients
  */
-record ZoneLinks(Set<String> servers, Collection<String> clients) {
+public record ZoneLinks(Set<String> servers, Collection<String> clients) {
     private static final int MAX_LISTED_PAIRS = 6;
 
     /** Returns the zones that the keys read so far have provided. */
@@ -30,6 +33,19 @@ record ZoneLinks(Set<String> servers, Collection<String> clients) {
         Set<String> servers = new LinkedHashSet<>(scope.known(Facts.ZONES).orElse(List.of()));
         servers.addAll(scope.known(Facts.ADDED_ZONES).orElse(List.of()));
         return new ZoneLinks(servers, scope.known(Facts.CLIENT_ZONES).orElse(List.of()));
+    }
+
+    /** Returns the zones of a scenario. */
+    public static ZoneLinks of(Scenario scenario) {
+        Set<String> servers = new LinkedHashSet<>();
+        scenario.system().nodes().forEach(server -> servers.add(server.zone()));
+        for (PlannedFault planned : scenario.faults().faults()) {
+            if (planned.fault().action() instanceof AddNode added) {
+                servers.add(added.zone());
+            }
+        }
+        servers.remove(null);
+        return new ZoneLinks(servers, scenario.workload().zones().names());
     }
 
     List<String> zones() {
@@ -95,7 +111,7 @@ record ZoneLinks(Set<String> servers, Collection<String> clients) {
                             + DistributionKeys.FORM.write(network.latency())
                             + " and slower than a link to another zone");
         }
-        links.warnAboutMissing(first.keySet(), network, at, scope);
+        links.warnAboutMissing(network, at, scope);
     }
 
     private static long median(Distribution latency) {
@@ -103,7 +119,10 @@ record ZoneLinks(Set<String> servers, Collection<String> clients) {
         return latency.sample(Long.MIN_VALUE);
     }
 
-    private void warnAboutMissing(Set<List<String>> given, NetworkConfig network, YamlNode at, Scope scope) {
+    /** Returns the pairs of zones that exchange messages but have no distance, each as {@code a and b}. */
+    public List<String> missing(NetworkConfig network) {
+        List<List<String>> given =
+                network.distances().stream().map(ZoneLinks::pair).toList();
         List<String> zones = zones();
         List<String> missing = new ArrayList<>();
         for (int i = 0; i < zones.size(); i++) {
@@ -113,6 +132,11 @@ record ZoneLinks(Set<String> servers, Collection<String> clients) {
                 }
             }
         }
+        return missing;
+    }
+
+    private void warnAboutMissing(NetworkConfig network, YamlNode at, Scope scope) {
+        List<String> missing = missing(network);
         if (!missing.isEmpty()) {
             int listed = Math.min(missing.size(), MAX_LISTED_PAIRS);
             scope.problem(

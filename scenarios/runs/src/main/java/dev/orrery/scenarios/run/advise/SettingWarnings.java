@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.run.advise;
 
-import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.OwnMetrics;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.judge.Inputs;
 import dev.orrery.scenarios.run.judge.JudgedRun;
 import dev.orrery.scenarios.run.judge.ThresholdCheck;
 import dev.orrery.scenarios.run.measure.MeasuredRequests;
@@ -13,8 +13,6 @@ import dev.orrery.scenarios.run.measure.MeasuredRun;
 import dev.orrery.scenarios.run.measure.MetricValues;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.NetworkFault.Partition;
-import dev.orrery.sim.fault.PlannedFault;
-import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
@@ -65,15 +63,17 @@ final class SettingWarnings {
                 HeldBackLoad.warnings(scenario, requests, played.clients().ids().size(), judged.hasViolation()));
 
         triggeredInTheWarmUp(played, ledger).ifPresent(warnings::add);
-        outsideTheZones(scenario, played).ifPresent(warnings::add);
         isolatedSeparately(scenario).ifPresent(warnings::add);
-        scenario.thresholds().forEach(limit -> ignoredPart(limit).ifPresent(warnings::add));
         scenario.thresholds().forEach(limit -> hiddenMetric(limit, played).ifPresent(warnings::add));
-        if (judged.outcome().verdict() != Verdict.FAIL) {
-            slowWithoutCpu(scenario).ifPresent(warnings::add);
-            if (!judged.notGuaranteed().isEmpty()) {
-                staleReads(scenario).ifPresent(warnings::add);
-            }
+        if (judged.outcome().verdict() != Verdict.FAIL
+                && !judged.notGuaranteed().isEmpty()) {
+            staleReads(scenario).ifPresent(warnings::add);
+        }
+        // Without a threshold, no verdict says that the printed times rest on a guess.
+        if (judged.thresholds().isEmpty() && !judged.hasViolation()) {
+            Inputs.guessedTime(played)
+                    .ifPresent(guess -> warnings.add(
+                            FaultWarning.ofSetting(guess.key(), "the times depend on " + guess.timeAndFix())));
         }
         // A safeguard can also cause the outage that misses a threshold.
         if (!judged.hasViolation()) {
@@ -128,33 +128,6 @@ final class SettingWarnings {
                                 + Durations.brief(servedAt) + ": to exclude them, set a longer 'warm-up'"));
     }
 
-    private static Optional<FaultWarning> slowWithoutCpu(Scenario scenario) {
-        for (PlannedFault planned : scenario.faults().faults()) {
-            if (scenario.cpu().isEmpty()
-                    && planned.fault().action() instanceof ProcessFault.Slow slow
-                    && slow.cost() == ProcessFault.Slow.COST) {
-                return Optional.of(FaultWarning.ofSetting(
-                        "cpu",
-                        "without 'cpu', a node that is " + slow.factor() + " times slower takes just "
-                                + Durations.brief(slow.factor() * slow.cost())
-                                + " per message: set 'cpu.service-time', or the fault's 'cost'"));
-            }
-        }
-        return Optional.empty();
-    }
-
-    /** Warns if the protocol runs through a service, such as a proxy, to which no distance applies. */
-    private static Optional<FaultWarning> outsideTheZones(Scenario scenario, PlayedRun played) {
-        if (scenario.network().distances().isEmpty()) {
-            return Optional.empty();
-        }
-        return played.system().participatingServices().stream()
-                .findFirst()
-                .map(node -> FaultWarning.ofSetting(
-                        "network.distances",
-                        node + " is in no zone, so 'network.distances' does not apply to its messages"));
-    }
-
     private static Optional<FaultWarning> isolatedSeparately(Scenario scenario) {
         return scenario.faults().faults().stream()
                 .filter(planned -> planned.fault() instanceof Partition partition
@@ -179,17 +152,5 @@ final class SettingWarnings {
                                 "thresholds." + limit.metric().name(),
                                 limit.metric().name()
                                         + " limits the clients' latency, not your metric with the same name: rename your metric"));
-    }
-
-    private static Optional<FaultWarning> ignoredPart(Threshold limit) {
-        boolean ignoresAll = limit.metric().kind() == MetricKind.WRITES_LOST
-                && !limit.metric().part().equals(Threshold.Part.WHOLE);
-        boolean ignoresZone = !limit.metric().kind().needsRequests()
-                && !limit.metric().part().zone().isEmpty();
-        String scope = ignoresAll ? "the whole run: remove 'from', 'until' and 'zone'" : "all zones: remove 'zone'";
-        return ignoresAll || ignoresZone
-                ? Optional.of(FaultWarning.ofSetting(
-                        "thresholds." + limit.metric().name(), limit.metric().name() + " is measured for " + scope))
-                : Optional.empty();
     }
 }

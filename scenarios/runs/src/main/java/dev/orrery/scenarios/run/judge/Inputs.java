@@ -1,0 +1,75 @@
+package dev.orrery.scenarios.run.judge;
+
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.StandingCheck;
+import dev.orrery.scenarios.language.keys.ZoneLinks;
+import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.sim.fault.Fault;
+import dev.orrery.sim.fault.MembershipFault;
+import dev.orrery.sim.fault.PlannedFault;
+import dev.orrery.sim.fault.ProcessFault;
+import dev.orrery.sim.fault.Target;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The inputs that a run could not honour, which prevent any pass, and the times that it had to guess, which prevent a threshold's pass. */
+public final class Inputs {
+    /** A time that the scenario lacks, with the key that would supply it. */
+    public record Guess(String key, String timeAndFix) {}
+
+    private Inputs() {}
+
+    /** Returns the verdict of {@link StandingCheck#INPUTS_HONOURED}; empty if the run honoured all inputs. */
+    public static Optional<CheckVerdict> doubt(Scenario scenario) {
+        List<String> lines = new ArrayList<>(scenario.notSimulated());
+        for (PlannedFault planned : scenario.faults().faults()) {
+            Fault fault = planned.fault();
+            if (fault.action() instanceof MembershipFault.ReplaceNode && selectsSeveral(fault.target(), scenario)) {
+                lines.add("replace-node replaces only the first of its targets: write one fault for each server");
+            }
+        }
+        return lines.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Verdicts.unknown(StandingCheck.INPUTS_HONOURED.text(), String.join("\n", lines)));
+    }
+
+    private static boolean selectsSeveral(Target target, Scenario scenario) {
+        String zone = target.zone();
+        long candidates = target.nodes().isEmpty()
+                ? scenario.system().nodes().stream()
+                        .filter(server -> zone == null || zone.equals(server.zone()))
+                        .count()
+                : target.nodes().size();
+        boolean picksOne = target.reporter()
+                || target.mode() == Target.Mode.ONE
+                || (target.mode() == Target.Mode.FIXED && target.value() == 1);
+        return candidates > 1 && !picksOne;
+    }
+
+    /** Returns the first time that the scenario lacks; empty if the run guessed none. */
+    public static Optional<Guess> guessedTime(PlayedRun played) {
+        Scenario scenario = played.scenario();
+        if (scenario.cpu().isEmpty()
+                && scenario.faults().faults().stream()
+                        .anyMatch(planned ->
+                                planned.fault().action() instanceof ProcessFault.Slow slow && slow.cost() == 0)) {
+            return Optional.of(
+                    new Guess("cpu", "the speed of the slow node: set 'cpu.service-time', or the fault's 'cost'"));
+        }
+        if (scenario.network().distances().isEmpty()) {
+            return Optional.empty();
+        }
+        return ZoneLinks.of(scenario).missing(scenario.network()).stream()
+                .findFirst()
+                .map(pair -> "the distance between " + pair + ": add it to 'network.distances'")
+                .or(
+                        () -> played.system().participatingServices().stream()
+                                .findFirst()
+                                .map(
+                                        node -> "the distances to " + node
+                                                + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone"))
+                .map(distance -> new Guess("network.distances", distance));
+    }
+}
