@@ -5,7 +5,6 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.reports.wording.ImpactReport;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Profile;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan;
@@ -38,10 +37,13 @@ final class RunSummary {
     /** Returns the first line, which is known before the run. */
     static String heading(Subject subject, String seeds, StatusSymbols symbols) {
         Scenario scenario = subject.scenario();
-        Overrides overrides = subject.overrides();
+        // The check of the inputs lists what is not simulated.
+        List<String> overrides = subject.overrides().arguments().stream()
+                .filter(value -> !value.startsWith("not-simulated=["))
+                .toList();
         List<String> profiles = Profile.namedIn(subject.text());
         return symbols.strong(scenario.name())
-                + (overrides.isEmpty() ? "" : " with " + String.join(", ", overrides.arguments())) + "  "
+                + (overrides.isEmpty() ? "" : " with " + String.join(", ", overrides)) + "  "
                 + scenario.system().provider().name()
                 + (profiles.isEmpty() ? "" : " like " + String.join(", ", profiles)) + ", "
                 + scenario.system().describeNodes() + ", "
