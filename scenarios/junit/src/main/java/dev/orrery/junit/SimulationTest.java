@@ -13,8 +13,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A test that runs with many seeds, in parallel on all cores. The test method takes a {@link Trial} or a {@code Sim} parameter and is called once per seed.
- * Each call uses a new instance of the test class, with its {@code @BeforeEach} and {@code @AfterEach} methods. Fields that other
- * extensions inject are not set on these instances.
+ * Each call uses a new instance of the test class, with its {@code @BeforeEach} and {@code @AfterEach} methods. A test fails if another
+ * extension injects a field of its class, so use a constructor parameter instead. A failed assumption skips only its own seed.
  *
  * <p>IDEs and test reports show all seeds as a single test. If any seeds fail, the test reports the first failing seed, with the failed
  * check, the location of the HTML report, a shrunk run with the same failure, and the command that reproduces the run. The first seed runs

@@ -10,6 +10,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
@@ -23,32 +26,33 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> called, ExtensionContext context)
             throws Throwable {
         invocation.skip();
+        InjectedFields.reject(context);
         TestMethod method = new TestMethod(context);
         SimulationTest settings = method.annotation(SimulationTest.class);
         List<Seed> seeds = Settings.seeds(settings.seeds(), settings.regressions());
         PassedSeeds passed = new PassedSeeds();
+        SortedMap<Integer, TestAbortedException> skipped = new ConcurrentSkipListMap<>();
         Optional<Failure> failure = SeedSearch.firstFailure(seeds, !method.sharesInstances(), (index, seed, thread) -> {
-            Trial trial = method.trial(seed, Settings.options(thread));
-            AssertionError idle;
             try {
-                idle = method.callAmongSeeds(trial);
-            } finally {
-                if (index == 0) {
-                    requireNoForbiddenCalls(trial, method, List.of(settings.allowedCalls()));
-                }
-                thread.requireNoOthers(trial.classes());
+                run(method, seed, thread, /* checksRules= */ index == 0, passed);
+            } catch (TestAbortedException assumption) {
+                skipped.put(index, assumption);
             }
-            if (trial.played().isEmpty()) {
-                throw new BrokenRuleError("the test did not run its trial: end it with .run(Duration.ofSeconds(20))");
-            }
-            if (index == 0 && !Settings.isSingleSeed()) {
-                Determinism.check(method, seed, thread);
-            }
-            passed.add(trial, idle);
         });
+        if (failure.isEmpty() && skipped.containsKey(0)) {
+            int first = IntStream.range(0, seeds.size())
+                    .filter(index -> !skipped.containsKey(index))
+                    .findFirst()
+                    .orElseThrow(() -> skipped.get(0));
+            failure = SeedSearch.firstFailure(
+                    List.of(seeds.get(first)),
+                    /* inParallel= */ false,
+                    (index, seed, thread) -> run(method, seed, thread, /* checksRules= */ true, new PassedSeeds()));
+        }
         if (failure.isPresent()) {
+            int before = failure.get().index() - skipped.headMap(failure.get().index()).size();
             int chosen = Settings.isSingleSeed() ? 1 : settings.regressions().length;
-            throw failed(failure.get(), method, Math.max(0, failure.get().index() + 1 - chosen));
+            throw failed(failure.get(), method, before, Math.max(0, before + 1 - chosen));
         }
         // Fewer seeds than the test asks for may well miss a rare state.
         boolean hasAllSeeds = seeds.size() >= settings.seeds();
@@ -61,12 +65,39 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         passed.describe(method.type().getSimpleName() + "."
                         + called.getExecutable().getName())
                 .forEach(System.out::println);
+        if (!skipped.isEmpty()) {
+            System.out.println("  an assumption skipped " + Counted.of(skipped.size(), "seed"));
+        }
+    }
+
+    /** Runs one seed. One seed of each test also checks that the system follows the rules of simulated code. */
+    private static void run(
+            TestMethod method, Seed seed, SimulationThread thread, boolean checksRules, PassedSeeds passed)
+            throws Throwable {
+        Trial trial = method.trial(seed, Settings.options(thread));
+        AssertionError idle;
+        try {
+            idle = method.callAmongSeeds(trial);
+        } finally {
+            if (checksRules) {
+                requireNoForbiddenCalls(trial, method);
+            }
+            thread.requireNoOthers(trial.classes());
+        }
+        if (trial.played().isEmpty()) {
+            throw new BrokenRuleError("the test did not run its trial: end it with .run(Duration.ofSeconds(20))");
+        }
+        if (checksRules && !Settings.isSingleSeed()) {
+            Determinism.check(method, seed, thread);
+        }
+        passed.add(trial, idle);
     }
 
     @Override
     public void interceptBeforeEachMethod(
             Invocation<Void> invocation, ReflectiveInvocationContext<Method> called, ExtensionContext context)
             throws Throwable {
+        InjectedFields.reject(context);
         skipWithoutDriver(invocation, called);
     }
 
@@ -87,7 +118,8 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         }
     }
 
-    private static void requireNoForbiddenCalls(Trial trial, TestMethod method, List<String> allowed) {
+    private static void requireNoForbiddenCalls(Trial trial, TestMethod method) {
+        List<String> allowed = List.of(method.annotation(SimulationTest.class).allowedCalls());
         Set<String> calls = ForbiddenCalls.in(trial.classes(), method.type(), allowed);
         if (!calls.isEmpty()) {
             throw new BrokenRuleError("the system depends on more than the seed:\n  " + String.join("\n  ", calls)
@@ -102,19 +134,18 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         return seeds == 0 ? "" : ", and the " + seeds + " seeds before it pass";
     }
 
-    private static Throwable failed(Failure failure, TestMethod method, int searched) throws InterruptedException {
+    private static Throwable failed(Failure failure, TestMethod method, int before, int searched) throws InterruptedException {
         Throwable thrown = failure.thrown();
         if (thrown instanceof SetupException setup) {
             return ScriptedTrial.forTest(setup);
         }
         if (thrown instanceof BrokenRuleError
-                || thrown instanceof TestAbortedException
                 || !(thrown instanceof Exception || thrown instanceof AssertionError)) {
             return thrown;
         }
         List<String> lines = new ArrayList<>();
         lines.add("seed " + failure.seed().brief() + " fails"
-                + passedBefore(failure.index()) + ": "
+                + passedBefore(before) + ": "
                 + (thrown instanceof AssertionError ? thrown.getMessage() : thrown));
         FailedRun failed = new FailedRun(
                 method, failure.seed(), trial -> trial, Settings.shrinkNanos(), new FailedRun.Origin("", searched));

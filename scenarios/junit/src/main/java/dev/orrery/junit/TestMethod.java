@@ -165,11 +165,10 @@ final class TestMethod {
      */
     private void callWith(Object argument) throws Throwable {
         CURRENT.set(argument);
-        List<Object> instances = new ArrayList<>();
         List<Executable> ends = new ArrayList<>();
         Throwable failure = null;
         try {
-            addInstance(type, instances);
+            List<Object> instances = newInstances();
             for (Object instance : instances) {
                 ends.addAll(0, annotated(AfterEach.class, HierarchyTraversalMode.BOTTOM_UP, instance));
             }
@@ -215,6 +214,13 @@ final class TestMethod {
             }
             throw unresolved;
         }
+    }
+
+    /** Returns the objects for one call, starting with the outermost class. */
+    List<Object> newInstances() {
+        List<Object> instances = new ArrayList<>();
+        addInstance(type, instances);
+        return instances;
     }
 
     /** Adds an object of a class after those of its outer classes. Where JUnit keeps one object for all tests, it is that one. */

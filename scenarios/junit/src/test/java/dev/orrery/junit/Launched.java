@@ -16,7 +16,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /**
  * The results of a test method that was run as an IDE does.
  *
- * @param results the result of each test by its name in reports
+ * @param results the result of each test by its name in reports, or by its ID if an earlier test has that name
  */
 public record Launched(Map<String, TestExecutionResult> results) {
 
@@ -43,7 +43,8 @@ public record Launched(Map<String, TestExecutionResult> results) {
                                 public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
                                     if (identifier.isTest()
                                             || result.getStatus() == TestExecutionResult.Status.FAILED) {
-                                        results.put(identifier.getDisplayName(), result);
+                                        String name = identifier.getDisplayName();
+                                        results.put(results.containsKey(name) ? identifier.getUniqueId() : name, result);
                                     }
                                 }
                             });
