@@ -44,6 +44,16 @@ static bool is_own(int file) {
     return *path == '/' && to_visible_path(path) && !is_shared(path);
 }
 
+// Before Linux 6.2, Landlock lets a program truncate any file.
+bool is_foreign_file(Thread *t, int directory, const char *path) {
+    if (has_namespaces) return false;
+    struct stat status;
+    int file = open_as(t, directory, path, O_PATH);
+    bool is_foreign = !fstat(file, &status) && S_ISREG(status.st_mode) && status.st_nlink && !is_own(file);
+    close(file);
+    return is_foreign;
+}
+
 // Opens the file whose attributes a call changes; without a path, that is the descriptor. Returns a negated error number if it fails.
 static int open_own(Thread *t, int descriptor, uint64_t path, int flags) {
     if (flags & ~(AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH)) return -EINVAL;

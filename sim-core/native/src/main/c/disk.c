@@ -193,6 +193,8 @@ static Outcome resize_copy(Thread *t, int copy, const File *file) {
 
 // Handles truncate, ftruncate and fallocate.
 Outcome resize_file(Thread *t) {
+    char path[PATH_MAX];
+    if (t->number == SYS_truncate && peek_path(t, t->arg[0], path) && is_foreign_file(t, AT_FDCWD, path)) return respond(t, -EACCES);
     File file;
     int copy = t->number == SYS_truncate ? open_argument(t, AT_FDCWD, t->arg[0], 0) : borrow(t, t->arg[0]);
     if (examine(copy, &file) && t->number == SYS_truncate) {

@@ -132,6 +132,7 @@ void put_attributes(const char *data);
 void mark_changed(const File *file);
 void mark_modified(const File *file);
 void mark_created(const File *file);
+bool is_foreign_file(Thread *t, int directory, const char *path);
 Outcome change_mode(Thread *t);
 Outcome change_owner(Thread *t);
 Outcome change_times(Thread *t);

@@ -114,6 +114,7 @@ Outcome open_file(Thread *t) {
     }
     if (is_below(path, "/proc") || is_below(path, "/sys")) return open_kernel_file(t, path, flags);
     if ((flags & O_TMPFILE) == O_TMPFILE) return create_unnamed(t, directory, path, flags, mode);
+    if ((flags & O_TRUNC) && !(flags & O_PATH) && is_foreign_file(t, directory, path)) return respond(t, -EACCES);
     if ((flags & (O_CREAT | O_TRUNC)) && !(flags & O_PATH)) return create_or_truncate(t, directory, path, flags, mode);
     size_t length;
     void *content = flags & O_ACCMODE ? NULL : read_bytecode(t, directory, path, &length);

@@ -53,8 +53,9 @@ void confine_to_tree(void) {
     if (!geteuid()) MUST(prctl(PR_SET_SECUREBITS, SECBIT_NOROOT | SECBIT_NOROOT_LOCKED));
     long version = syscall(SYS_landlock_create_ruleset, 0, 0, LANDLOCK_CREATE_RULESET_VERSION);
     if (version < 1) {
-        report_weakness("this Linux kernel allows neither user namespaces nor Landlock, so the program can read and write your files; run only"
-                        " programs that you trust");
+        // The simulator learns this from its probe, and then starts a user's program only if the user allows it.
+        send_frame((Frame){.type = WEAKNESS, .id = 1}, "");
+        flush_frames();
         return;
     }
     uint64_t rights = ALL_RIGHTS(version);

@@ -55,7 +55,7 @@ record Frame(Kind type, int id, long first, long second, byte[] data) {
         EXITED,
         /** The supervisor cannot continue, for the reason in the data. The ID is 1 if the program is at fault. */
         FAILED,
-        /** This machine lacks a feature that the confinement or the determinism relies on, as the data explains. */
+        /** This machine lacks a feature that the determinism relies on, as the data explains. The ID 1 means that nothing confines the program. */
         WEAKNESS,
         /** The program has tried something that is not simulated. The ID is 1 if the call succeeds nevertheless. */
         REFUSED,

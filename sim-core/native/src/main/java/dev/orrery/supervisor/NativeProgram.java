@@ -105,7 +105,7 @@ public final class NativeProgram implements ServerSupplier {
     }
 
     /**
-     * Returns a warning if this machine lacks a feature that the confinement or the determinism of native programs relies on; otherwise null.
+     * Returns a warning if this machine lacks a feature that the determinism of native programs relies on; otherwise null.
      * The result is also null if the machine cannot run them at all.
      */
     public static @Nullable String warning() {

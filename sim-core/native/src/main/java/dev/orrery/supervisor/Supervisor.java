@@ -35,6 +35,9 @@ final class Supervisor implements AutoCloseable {
     /** The system property that turns namespaces off, to reproduce a run from a machine without them. */
     private static final String NAMESPACES = "orrery.namespaces";
 
+    /** The system property that lets programs run on a machine that cannot confine them. */
+    private static final String UNCONFINED = "orrery.unconfined";
+
     private static final int HEADER_BYTES = 32;
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_EXIT_SECONDS = 5;
@@ -47,6 +50,9 @@ final class Supervisor implements AutoCloseable {
 
     /** The warnings of the probe that has succeeded. */
     private static final List<String> WEAKNESSES = new ArrayList<>();
+
+    /** Whether the probe without namespaces has found no other confinement. */
+    private static boolean lacksLandlock;
 
     private static final Set<Supervisor> OPEN = ConcurrentHashMap.newKeySet();
 
@@ -76,7 +82,7 @@ final class Supervisor implements AutoCloseable {
     /**
      * Returns whether the supervisor uses namespaces on this machine.
      *
-     * @throws SetupException if it works neither with nor without them
+     * @throws SetupException if it works neither with nor without them, or if programs would run unconfined
      */
     static synchronized boolean usesNamespaces() {
         Linux.require("real servers and other native programs");
@@ -91,6 +97,12 @@ final class Supervisor implements AutoCloseable {
         String obstacle = obstacle(/* withNamespaces= */ false);
         if (!obstacle.isEmpty()) {
             throw unsupported(obstacle);
+        }
+        if (lacksLandlock && !Boolean.getBoolean(UNCONFINED)) {
+            throw new SetupException(
+                    "neither user namespaces nor Landlock are available, so a program could read and write your files."
+                            + " To allow that, set JAVA_TOOL_OPTIONS=-D" + UNCONFINED + "=true",
+                    /* isUnsupported= */ false);
         }
         return false;
     }
@@ -138,6 +150,8 @@ final class Supervisor implements AutoCloseable {
                         frame = probe.receive()) {
                     if (frame.type() == Kind.OUTPUT) {
                         output = frame.text();
+                    } else if (frame.type() == Kind.WEAKNESS && frame.id() == 1) {
+                        lacksLandlock = true;
                     } else if (frame.type() == Kind.WEAKNESS) {
                         WEAKNESSES.add(frame.text());
                     }

@@ -47,6 +47,21 @@ final class SharedFilesTest extends BothConfinements {
     }
 
     @Test
+    void sharedFileCannotBeTruncated() throws IOException {
+        List<String> lines = output(inProject("ln -s $PWD/src/app.py /tmp/link; " + PYTHON + """
+                 -c "
+                import os
+                for path in 'src/app.py', '/tmp/link':
+                    for cut in lambda: os.truncate(path, 0), lambda: os.open(path, os.O_RDONLY | os.O_TRUNC):
+                        try: cut()
+                        except OSError: print('denied')"
+                """));
+
+        assertEquals(List.of("denied", "denied", "denied", "denied"), lines);
+        assertEquals("print('old')\n", Files.readString(project.resolve("src/app.py")));
+    }
+
+    @Test
     void hiddenPathsAndRealTimesChangeNothing() throws IOException {
         NativeProgram program = inProject("""
                 ls -laUiR --full-time; stat . src runs latest; cat latest runs/log $PWD/runs/log runs/../src/app.py src/.git

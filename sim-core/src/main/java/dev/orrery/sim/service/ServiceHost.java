@@ -61,7 +61,7 @@ public interface ServiceHost {
     /** Returns checksums of the files under some paths, by their relative paths. Orrery's own output is omitted. */
     SortedMap<String, String> checksums(List<String> paths, String directory);
 
-    /** Returns a warning if this machine weakens the confinement or the determinism of programs; otherwise null. */
+    /** Returns a warning if this machine weakens the determinism of programs; otherwise null. */
     @Nullable
     String warning();
 }
