@@ -76,6 +76,8 @@ runs:
       with:
         name: ${{ inputs.artifact }}
         path: ${{ steps.sweep.outputs.out }}
+        # Orrery updates a downloaded run only if it has its .orrery-files.
+        include-hidden-files: true
 
     - name: Comment
       if: steps.sweep.outputs.exit-code != '0' && inputs.token != '' && github.event.pull_request.number

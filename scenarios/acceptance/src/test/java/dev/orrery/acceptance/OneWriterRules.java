@@ -48,11 +48,11 @@ final class OneWriterRules {
     @ArchTest
     static final ArchRule onlyNewOverwritesUnconditionally = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.orrery.scenarios.folder", "dev.orrery.junit")
+            .resideOutsideOfPackages("dev.orrery.scenarios.folder")
             .and()
             .doNotHaveSimpleName("NewCommand")
             .should()
-            .accessTargetWhere(target(".*(NewFile.(write|begin).*|OutputKind.FORCED)"))
+            .accessTargetWhere(target(".*(NewFile.begin.*|OutputKind.FORCED)"))
             .because("a command replaces only the files that Orrery wrote");
 
     private OneWriterRules() {}

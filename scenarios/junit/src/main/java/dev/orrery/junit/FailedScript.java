@@ -1,6 +1,8 @@
 package dev.orrery.junit;
 
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.observe.RunOptions;
@@ -52,7 +54,7 @@ final class FailedScript {
     /** Writes the merged log into a run directory, and returns its file. */
     static Path writeLog(ScriptedTrial trial, Path directory) throws FolderException {
         Path file = directory.resolve(RunFolder.LOG);
-        RunFolder.NewFile.write(file, NodeLog.text(NodeLog.of(trial.stage().log())));
+        OutputFile.write(file, OutputKind.RUN, NodeLog.text(NodeLog.of(trial.stage().log())));
         return file;
     }
 }

@@ -5,6 +5,8 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.corpus.SavedCase;
 import dev.orrery.scenarios.corpus.TestNote;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.folder.OutputFile;
+import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.folder.TracedRun;
@@ -46,7 +48,7 @@ record FailureFiles(TestMethod method, Seed seed, Progress progress) {
     List<String> ofCase(ShrinkResult shrunk, int searched) throws FolderException {
         Scenario scenario = shrunk.subject().scenario();
         Path file = directory().resolve(scenario.name() + ".yaml").toAbsolutePath();
-        RunFolder.NewFile.write(file, SavedCase.text(shrunk, searched) + testNote());
+        OutputFile.write(file, OutputKind.CASE, SavedCase.text(shrunk, searched) + testNote());
         // The page shows a failure, not a known bug that fails as expected.
         Subject failing = shrunk.subject().with(scenario.withExpectedFailure(Optional.empty()));
         Path page = page(failing, shrunk.seed(), "@ScenarioTest(\"" + file + "\")");

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
             "Each image is generated from a bundled scenario, in a light and a dark version.",
             "The screenshot of the viewer requires Chromium or Chrome, and is skipped if neither is installed."
         },
-        footer = {"%nExample:%n", "  orrery gallery --out docs/gallery"})
+        footer = {"%nExample:%n", "  orrery gallery --out target/gallery"})
 final class GalleryCommand extends Subcommand {
 
     @Option(

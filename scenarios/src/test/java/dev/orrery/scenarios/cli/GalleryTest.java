@@ -62,6 +62,6 @@ final class GalleryTest {
         assertEquals(
                 kept,
                 Gallery.identity(new Gallery(GalleryCommand::runQuietly).run(picture, runs)),
-                "the pictures are out of date; to regenerate them: scenarios/orrery gallery --out docs/gallery");
+                "the pictures are out of date; to regenerate them: scenarios/orrery gallery --out target/gallery && cp target/gallery/* docs/gallery");
     }
 }

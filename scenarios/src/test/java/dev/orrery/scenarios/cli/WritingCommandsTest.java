@@ -221,11 +221,7 @@ final class WritingCommandsTest {
 
     /** Runs the command, makes its output file look outdated, and returns that file's size in bytes. */
     private long writeEarlierResult(WritingCommand command, Path output) throws Exception {
-        if (command == WritingCommand.GALLERY) {
-            for (String name : List.of("gallery.json", "latency.png")) {
-                Files.copy(ProjectFiles.root().resolve("docs/gallery").resolve(name), output.resolveSibling(name));
-            }
-        } else if (Files.notExists(output) || command == WritingCommand.REPORT_RUN) {
+        if (Files.notExists(output) || command == WritingCommand.REPORT_RUN) {
             Outcome outcome = run(command, directory.resolve(command.input));
             assertTrue(outcome.exitCode() < 2, outcome::toString);
         }

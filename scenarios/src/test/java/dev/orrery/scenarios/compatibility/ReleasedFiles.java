@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A copy of the files of a released version, with which commands run. */
 record ReleasedFiles(Path folder) {
+    private static final Pattern UNRECORDED = Pattern.compile("cannot replace (.*?): .* has no record");
 
     /** Copies the files of a version to a folder. */
     static ReleasedFiles copy(String version, Path folder) throws IOException {
@@ -53,8 +56,15 @@ record ReleasedFiles(Path folder) {
         return outcome;
     }
 
-    /** Runs a command on the files. Arguments that name one of them, or a new one, become paths to it. */
+    /** Runs a command on the files. As its errors advise, this first deletes the outputs that the release wrote without a record. */
     Outcome run(String... words) {
+        Outcome outcome = runOnce(words);
+        Matcher unrecorded = UNRECORDED.matcher(outcome.err());
+        return unrecorded.find() && Path.of(unrecorded.group(1)).toFile().delete() ? run(words) : outcome;
+    }
+
+    /** Runs a command. Arguments that name one of the files, or a new one, become paths to it. */
+    Outcome runOnce(String... words) {
         List<String> paths = new ArrayList<>();
         for (String word : words) {
             boolean isPath = word.contains("/")

@@ -21,7 +21,7 @@ final class MountedFiles {
     /** The list of the files that Orrery wrote in a directory. Each line ends with a tab and a name. */
     private static final String MANIFEST = ".orrery-files";
 
-    /** The files that Orrery writes without a manifest: the pointer to the newest run, the state for {@code --resume}, and JUnit reports. */
+    /** The files that a manifest may lack: the pointer to the newest run, and a copied JUnit report or state for {@code --resume}. */
     private static final Pattern SINGLE_FILE = Pattern.compile("latest|part.*\\.json|.*\\.xml");
 
     private static final Pattern HEADER =

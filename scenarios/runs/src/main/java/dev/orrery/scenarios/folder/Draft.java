@@ -222,11 +222,7 @@ public final class Draft implements AutoCloseable {
         for (String name : names) {
             lines.add(new Manifest.Line(Manifest.checksum(path().resolve(name)), kind.name(), name));
         }
-        // A single file that identifies itself is not worth a manifest in the user's directory, unless users edit it.
-        boolean needsManifest = wholeResult
-                || kind == OutputKind.CASE
-                || names.size() != 1
-                || (kind != OutputKind.EXPORT && !KnownFiles.hasHeader(path().resolve(names.get(0)), kind));
+        boolean needsManifest = kind != OutputKind.EXPORT;
         // The first check keeps a rejected draft from creating a manifest. The second holds the lock until the files
         // are in place.
         check(List.of());

@@ -1,7 +1,5 @@
 package dev.orrery.scenarios.folder;
 
-import java.util.List;
-
 /** A kind of output, which determines the existing files that it may replace. The names are stored in the {@link Manifest}. */
 public enum OutputKind {
     /** The files of a run or a study. */
@@ -32,17 +30,5 @@ public enum OutputKind {
     /** Returns whether this output may replace another. Where the user chooses the file name, a different kind indicates a mistake. */
     boolean mayReplace(String other) {
         return name().equals(other) || (this != CASE && this != JUNIT);
-    }
-
-    /** Returns the files that identify a directory without a manifest. The files of other kinds each identify themselves. */
-    List<String> mainFiles() {
-        return switch (this) {
-            case RUN -> List.of(RunFolder.RESULT, RunFolder.STUDY);
-            case BALANCE -> List.of("balance.json");
-            case LATENCY -> List.of(RunFolder.REPORT);
-            case PLAY -> List.of("index.html", "play.html");
-            case GALLERY -> List.of("gallery.json");
-            default -> List.of();
-        };
     }
 }

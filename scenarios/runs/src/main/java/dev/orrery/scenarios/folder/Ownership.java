@@ -17,16 +17,10 @@ final class Ownership {
     private final OutputKind kind;
     private final List<Manifest.Line> lines;
 
-    /** Whether the directory has a result of this kind that no manifest lists. */
-    private boolean hasUnlistedResult;
-
-    Ownership(Path directory, OutputKind kind, Manifest manifest) throws IOException {
+    Ownership(Path directory, OutputKind kind, Manifest manifest) {
         this.directory = directory;
         this.kind = kind;
         this.lines = manifest.lines();
-        for (String main : kind.mainFiles()) {
-            hasUnlistedResult |= !isListed(main) && KnownFiles.hasHeader(directory.resolve(main), kind);
-        }
     }
 
     /** Returns why a file must not be replaced, and how to fix that; null if it may be replaced or does not exist. */
@@ -37,7 +31,7 @@ final class Ownership {
             return null;
         }
         // An export reads the files of the run directory that it is given.
-        if (isInput(file) || (kind == OutputKind.EXPORT && isInput(directory) && KnownFiles.RUN_FILES.contains(name))) {
+        if (isInput(file) || (kind == OutputKind.EXPORT && isInput(directory) && RunFolder.FILES.contains(name))) {
             return "it is an input of this command; choose another output path";
         }
         String reason = whyForeign(name, file);
@@ -55,23 +49,15 @@ final class Ownership {
         if (listed != null) {
             return kind.mayReplace(listed) ? null : "it is part of a different result";
         }
-        if (isListed(name)) {
-            return "it has changed since Orrery wrote it";
-        }
-        boolean isKnown = hasUnlistedResult
-                || KnownFiles.hasHeader(file, kind)
-                || (name.startsWith(RunFolder.CHARTS + "/") && KnownFiles.isChart(file));
-        return isKnown ? null : "it is not an earlier result of this command";
+        return isListed(name)
+                ? "it has changed since Orrery wrote it"
+                : "the directory's " + Manifest.NAME + " has no record that Orrery wrote it";
     }
 
     /** Returns the files of the earlier result of this kind that may be deleted, except those with the given names. */
     Set<String> earlierResult(Collection<String> except) throws IOException {
         Set<String> names = new TreeSet<>();
         lines.stream().filter(line -> line.kind().equals(kind.name())).forEach(line -> names.add(line.name()));
-        if (hasUnlistedResult) {
-            names.addAll(kind == OutputKind.RUN ? KnownFiles.RUN_FILES : List.of());
-            names.addAll(KnownFiles.charts(directory));
-        }
         Set<String> deletable = new TreeSet<>();
         for (String name : names) {
             // Shrinking can take minutes, so its result outlives the run.

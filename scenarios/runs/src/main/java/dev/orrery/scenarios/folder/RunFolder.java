@@ -74,6 +74,10 @@ public final class RunFolder implements AutoCloseable {
     /** The name of the links to the newest run. */
     public static final String LATEST = "latest";
 
+    /** The names of a run's files, without its charts and its shrunk case. */
+    static final List<String> FILES = List.of(
+            RESULT, EXPLANATION, STUDY, HISTORY, LOG, SCENARIO, PLAN, PROGRAM_HASH, TRACE, KeyStepsFile.NAME, REPORT, Fingerprint.MOUNTS, Fingerprint.CLASSES);
+
     private final Path base;
     private final String scenario;
     private final Path path;
@@ -318,15 +322,6 @@ public final class RunFolder implements AutoCloseable {
             } catch (IOException failed) {
                 throw FolderException.of("write", shown, failed);
             }
-        }
-
-        /**
-         * Writes a text file in UTF-8, and creates its parent directories.
-         *
-         * @throws FolderException if the file cannot be written; an existing file is left unchanged
-         */
-        public static void write(Path target, String text) throws FolderException {
-            OutputFile.write(target, OutputKind.FORCED, text);
         }
 
         /** Returns the stream to write to. */

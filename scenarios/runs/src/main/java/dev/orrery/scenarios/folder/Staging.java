@@ -217,7 +217,7 @@ final class Staging {
             // Versions up to 0.3.0 moved the whole run directory, with the user's files, to "old".
             if (Files.exists(folder.resolve(REPLACED)) || Files.exists(folder.resolve("old"))) {
                 restore(NEW, name -> false);
-                restore("old", name -> KnownFiles.RUN_FILES.contains(name) || name.startsWith("charts/"));
+                restore("old", name -> RunFolder.FILES.contains(name) || name.startsWith("charts/"));
             }
             delete(path());
         }

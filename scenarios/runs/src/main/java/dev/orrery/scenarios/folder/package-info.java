@@ -2,8 +2,8 @@
  * Output files: the writer that all commands use ({@link dev.orrery.scenarios.folder.Draft}), the run directories
  * {@code runs/<scenario>/<seed>/}, and the {@code latest} links to the newest run.
  *
- * <p>The file {@code .orrery-files} lists a directory's outputs with their checksums. A listed file is replaced only if it is
- * unchanged. Without that list, the header of a result's main file identifies the result as Orrery's. An export replaces any file. An empty file
+ * <p>The file {@code .orrery-files} lists a directory's outputs with their checksums. A file is replaced only if it is listed and
+ * unchanged. An export replaces any file. An empty file
  * has nothing to lose, and an input is never replaced.
  *
  * <p>A result is written to a hidden directory, and moved into place when it is complete. If the process is killed during the move, the next command

@@ -61,7 +61,7 @@ final class DraftTest {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"EXPORT", "NEW", "FORCED"})
     void editedMainFileSurvivesDespiteItsHeader(OutputKind kind) throws Exception {
-        String main = kind.mainFiles().stream().findFirst().orElse("a");
+        String main = "report.html";
         String page = "Content-Security-Policy <title>a · Orrery</title>";
         result(kind, page, main);
         create(page + "mine", main);
@@ -70,12 +70,16 @@ final class DraftTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.3.0", "0.4.0"})
-    void runThatLostItsManifestIsReplacedAsAWhole(String version) throws Exception {
-        create("{\"format\":\"orrery-result\",\"orrery\":\"" + version + "\"}", "result.json");
-        create("old", "history.edn", "trace.jsonl", "mounts.txt", "notes.txt");
-        result(OutputKind.RUN, "new", "result.json", "history.edn");
-        assertEquals(Map.of("result.json", "new", "history.edn", "new", "notes.txt", "old"), files());
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"EXPORT", "NEW", "FORCED"})
+    void singleFileIsReplacedOnlyWhileItIsUnedited(OutputKind kind) throws Exception {
+        String text = "{\"format\":\"orrery-result\"}";
+        OutputFile.write(directory.resolve("a"), kind, text);
+        OutputFile.write(directory.resolve("a"), kind, text + " ");
+        create(text + "mine", "a");
+        assertThrows(FolderException.class, () -> OutputFile.write(directory.resolve("a"), kind, "new"));
+        assertEquals(Map.of("a", text + "mine"), files());
     }
 
     @Test
@@ -102,16 +106,6 @@ final class DraftTest {
         create(text + "# mine", "a");
         assertThrows(FolderException.class, () -> OutputFile.write(directory.resolve("a"), OutputKind.CASE, text));
         assertEquals(Map.of("a", text + "# mine"), files());
-    }
-
-    @ParameterizedTest
-    @CsvSource({"timeline, false", "ring, false", "before-fix, true"})
-    void onlyTheUsersChartsOutliveARunWithoutAManifest(String chart, boolean isKept) throws Exception {
-        create("{\"format\":\"orrery-result\",\"exhibits\":[{\"name\":\"ring\",\"title\":\"\"}]}", "result.json");
-        String name = "charts/" + chart;
-        create("old", name + ".csv", name + ".png", name + "-dark.png");
-        result(OutputKind.RUN, "new", "result.json");
-        assertEquals(isKept, files().containsKey(name + ".png"));
     }
 
     @Test
@@ -177,13 +171,13 @@ final class DraftTest {
 
     @ParameterizedTest
     @CsvSource({"RUN, result.json, history.edn", "RUN, study.json, shares.csv", "BALANCE, balance.json, nodes.csv"})
-    void directoryWithoutAManifestIsRecognizedByItsMainFile(OutputKind kind, String main, String other)
-            throws Exception {
-        create("{\n  \"format\" : \"orrery-result\"}", main);
-        create("old", other, "charts/load.csv", "charts/load.svg", "charts/load.png", "charts/load-dark.png");
-        create("mine", "charts/own.png", "own.csv");
-        result(kind, "new", main, other);
-        assertEquals(Map.of(main, "new", other, "new", "charts/own.png", "mine", "own.csv", "mine"), files());
+    void copyWithoutItsManifestIsKept(OutputKind kind, String main, String other) throws Exception {
+        result(kind, "{\"format\":\"orrery-result\"}", main, other);
+        Files.delete(directory.resolve(Manifest.NAME));
+        create("edited", other);
+        Map<String, String> before = files();
+        assertThrows(FolderException.class, () -> result(kind, "new", main, other));
+        assertEquals(before, files());
     }
 
     @ParameterizedTest
@@ -191,10 +185,9 @@ final class DraftTest {
         "JUNIT, ''",
         "JUNIT, new",
         "EXPORT, new",
-        "EXPORT, '#[Logged with orrery, a seed 0x1]'",
-        "CASE, '# A failing run, as small as `orrery shrink` makes it.'"
+        "EXPORT, '#[Logged with orrery, a seed 0x1]'"
     })
-    void fileThatIsEmptyOrEqualOrHasOurHeaderIsReplaced(OutputKind kind, String existing) throws Exception {
+    void fileThatIsEmptyOrEqualOrAnExportIsReplaced(OutputKind kind, String existing) throws Exception {
         create(existing, "a");
         OutputFile.write(directory.resolve("a"), kind, "new");
         assertEquals(Map.of("a", "new"), files());

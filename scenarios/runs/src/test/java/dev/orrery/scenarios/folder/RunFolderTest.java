@@ -54,7 +54,7 @@ final class RunFolderTest {
         Path file = base.resolve("scenario.yaml");
         try (RunFolder.NewFile slow = RunFolder.NewFile.begin(file)) {
             slow.out().write('a');
-            RunFolder.NewFile.write(file, "bb");
+            OutputFile.write(file, OutputKind.FORCED, "bb");
             slow.keep();
         }
         assertEquals("a", Files.readString(file));
@@ -91,7 +91,7 @@ final class RunFolderTest {
     @Test
     void missingParentFoldersAreCreated() throws Exception {
         Path file = base.resolve("build/reports/junit.xml");
-        RunFolder.NewFile.write(file, "<testsuite/>");
+        OutputFile.write(file, OutputKind.FORCED, "<testsuite/>");
         assertEquals("<testsuite/>", Files.readString(file));
         assertEquals(List.of("junit.xml"), names(file.resolveSibling(".")));
     }
@@ -100,7 +100,7 @@ final class RunFolderTest {
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege there")
     void fileIsWrittenToALinkedFolder() throws Exception {
         Path link = linkOrSkip(base.resolve("link"), Files.createDirectory(base.resolve("folder")));
-        RunFolder.NewFile.write(link.resolve("text"), "here");
+        OutputFile.write(link.resolve("text"), OutputKind.FORCED, "here");
         assertEquals("here", Files.readString(base.resolve("folder/text")));
     }
 
