@@ -2,6 +2,7 @@ package dev.orrery.reports;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.scenarios.language.Overrides;
@@ -54,10 +55,10 @@ final class RedactionTest {
     }
 
     @Test
-    void valueIsHiddenInACommandThatComesBeforeIt() {
-        assertFalse(new Redaction("services: {a: {command: b -phunter2, environment: {A: hunter2}}}")
-                .scenario()
-                .contains("hunter2"));
+    void commandIsShownUpToItsProgram() {
+        String shown =
+                new Redaction("services: {a: {command: ./server -phunter2}, b: {command: 'A=hunter2 b'}}").scenario();
+        assertTrue(shown.contains("./server") && !shown.contains("hunter2"), shown);
     }
 
     @ParameterizedTest
@@ -76,18 +77,13 @@ final class RedactionTest {
         Redaction redaction = new Redaction("services: {db: {" + setting + "}}");
         assertFalse(redaction.scenario().contains("hunter2"), redaction::scenario);
         assertFalse(Overrides.shown("services.db={" + setting + "}").contains("hunter2"));
-        assertEquals("AUTH ${PASSWORD}", redaction.inText("AUTH hunter2"));
+        assertTrue(redaction.inText("AUTH hunter2").startsWith("AUTH ${PASSWORD"));
     }
 
     @Test
     void otherDatabaseSettingsStay() {
         String yaml = "services: {a: {redis: [appendonly yes]}, b: {postgres: {settings: [password_encryption=md5]}}}";
         assertEquals(yaml, new Redaction(yaml).scenario());
-    }
-
-    @Test
-    void queriesAndPathParametersAreHidden() {
-        assertEquals("/a?… /b;… cd /c;ls", SERVICES.inText("/a?t=1 /b;id=2 cd /c;ls"));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.orrery.reports.sharing;
 
+import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.explain.FailureProbability;
 import dev.orrery.scenarios.folder.Insight;
 import dev.orrery.scenarios.folder.SavedRun;
@@ -9,10 +10,9 @@ import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.history.CompareAndSet;
-import dev.orrery.sim.history.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The copy of a run from which reports and charts are made. Only text that comes from a program or a replayed log is filtered. */
+/** The copy of a run from which reports and charts are made. It also hides replayed keys, and the values that earlier releases stored. */
 public final class RedactedRun {
     private final Redaction redaction;
 
@@ -33,7 +33,7 @@ public final class RedactedRun {
                         .read(redaction.inJson(result, filter::resultField))
                         .result(),
                 run.reproduce(),
-                run.history().shownAs(filter::operation),
+                run.history().shownAs(operation -> operation.withValues(filter::value)),
                 redaction.scenario(),
                 new Insight(
                         insight.shrunk(),
@@ -48,7 +48,7 @@ public final class RedactedRun {
             case "state", "states", "sentence", "object", "why" -> redaction.inText(text);
             case "message" -> redaction.inMessage(text);
             case "words", "notExercised", "notices", "reason", "description" -> redaction.inSentence(text);
-            case "config" -> redaction.withoutPasswords(text);
+            case "config" -> Secrets.withoutPasswords(text);
             // The page replaces a private override by its hash.
             case "overrides" -> Overrides.shown(text).equals(text) ? redaction.inSentence(text) : text;
             case "scenario" -> text;
@@ -77,23 +77,6 @@ public final class RedactedRun {
             default -> text.startsWith(ProgramOutput.REMARK) ? redaction.inSentence(text) : redaction.inText(text);
         };
         return new NodeLog.Line(line.at(), line.source(), shown);
-    }
-
-    private Operation operation(Operation raw) {
-        return new Operation(
-                raw.index(),
-                raw.process(),
-                raw.client(),
-                raw.f(),
-                value(raw.key()),
-                value(raw.input()),
-                value(raw.output()),
-                raw.intendedAt(),
-                raw.invokedAt(),
-                raw.completedAt(),
-                raw.outcome(),
-                (String) value(raw.error()),
-                raw.workNanos());
     }
 
     /** Returns a value unchanged, or as a filtered string if it contains something private. */

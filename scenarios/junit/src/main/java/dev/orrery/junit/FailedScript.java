@@ -54,7 +54,8 @@ final class FailedScript {
     /** Writes the merged log into a run directory, and returns its file. */
     static Path writeLog(ScriptedTrial trial, Path directory) throws FolderException {
         Path file = directory.resolve(RunFolder.LOG);
-        OutputFile.write(file, OutputKind.RUN, NodeLog.text(NodeLog.of(trial.stage().log())));
+        OutputFile.write(
+                file, OutputKind.RUN, NodeLog.text(NodeLog.of(trial.stage().log())));
         return file;
     }
 }

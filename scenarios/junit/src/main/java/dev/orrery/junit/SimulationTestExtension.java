@@ -50,7 +50,8 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
                     (index, seed, thread) -> run(method, seed, thread, /* checksRules= */ true, new PassedSeeds()));
         }
         if (failure.isPresent()) {
-            int before = failure.get().index() - skipped.headMap(failure.get().index()).size();
+            int before = failure.get().index()
+                    - skipped.headMap(failure.get().index()).size();
             int chosen = Settings.isSingleSeed() ? 1 : settings.regressions().length;
             throw failed(failure.get(), method, before, Math.max(0, before + 1 - chosen));
         }
@@ -134,13 +135,13 @@ final class SimulationTestExtension extends TrialResolver implements InvocationI
         return seeds == 0 ? "" : ", and the " + seeds + " seeds before it pass";
     }
 
-    private static Throwable failed(Failure failure, TestMethod method, int before, int searched) throws InterruptedException {
+    private static Throwable failed(Failure failure, TestMethod method, int before, int searched)
+            throws InterruptedException {
         Throwable thrown = failure.thrown();
         if (thrown instanceof SetupException setup) {
             return ScriptedTrial.forTest(setup);
         }
-        if (thrown instanceof BrokenRuleError
-                || !(thrown instanceof Exception || thrown instanceof AssertionError)) {
+        if (thrown instanceof BrokenRuleError || !(thrown instanceof Exception || thrown instanceof AssertionError)) {
             return thrown;
         }
         List<String> lines = new ArrayList<>();

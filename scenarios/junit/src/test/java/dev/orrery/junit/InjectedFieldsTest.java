@@ -19,13 +19,20 @@ final class InjectedFieldsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {Configurations.InField.class, Configurations.InField.Inner.class, Configurations.InInitializedField.class})
+    @ValueSource(
+            classes = {
+                Configurations.InField.class,
+                Configurations.InField.Inner.class,
+                Configurations.InInitializedField.class
+            })
     void valueThatTheSeedsWouldLackIsRejected(Class<?> test) {
         assertEquals(List.of(Optional.empty(), Optional.of(BrokenRuleError.class)), failures(test));
     }
 
     @Test
     void constructorParameterReachesTheSeeds() {
-        assertEquals(List.of(Optional.empty(), Optional.of(AssertionError.class)), failures(Configurations.InConstructor.class));
+        assertEquals(
+                List.of(Optional.empty(), Optional.of(AssertionError.class)),
+                failures(Configurations.InConstructor.class));
     }
 }

@@ -44,7 +44,8 @@ public record Launched(Map<String, TestExecutionResult> results) {
                                     if (identifier.isTest()
                                             || result.getStatus() == TestExecutionResult.Status.FAILED) {
                                         String name = identifier.getDisplayName();
-                                        results.put(results.containsKey(name) ? identifier.getUniqueId() : name, result);
+                                        results.put(
+                                                results.containsKey(name) ? identifier.getUniqueId() : name, result);
                                     }
                                 }
                             });

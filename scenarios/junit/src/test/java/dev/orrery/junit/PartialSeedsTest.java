@@ -25,7 +25,8 @@ final class PartialSeedsTest {
 
     @Test
     void seedAfterASkippedSeedFailsTheTest() {
-        String message = assertInstanceOf(AssertionError.class, thrown("skipsSeed0AndFailsSeed2")).toString();
+        String message = assertInstanceOf(AssertionError.class, thrown("skipsSeed0AndFailsSeed2"))
+                .toString();
         assertTrue(message.contains("-Dorrery.seed=0x2"), message);
     }
 
@@ -41,7 +42,8 @@ final class PartialSeedsTest {
 
     @Test
     void testFailsIfNoSeedRunsToItsEnd() {
-        String message = assertInstanceOf(AssertionError.class, thrown("endsEarlyInAllSeeds")).toString();
+        String message = assertInstanceOf(AssertionError.class, thrown("endsEarlyInAllSeeds"))
+                .toString();
         assertTrue(message.contains("no seed ran the whole test"), message);
     }
 }

@@ -2,6 +2,7 @@ package dev.orrery.scenarios;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
@@ -39,6 +40,11 @@ public final class ServiceCluster implements Cluster, ClusterHooks {
 
     private final List<NodeId> nodes = new ArrayList<>();
     private final Map<NodeId, ServiceHost.Boot> boots = new TreeMap<>();
+    private final Secrets secrets;
+
+    /** The original of each line that the filter has changed. */
+    private final Map<String, String> originals = new TreeMap<>();
+
     private int nextCommand;
     private final boolean isOneGroup;
 
@@ -47,10 +53,12 @@ public final class ServiceCluster implements Cluster, ClusterHooks {
                 .filter(service -> Roles.LEADERS.stream().anyMatch(service.roles()::containsKey))
                 .toList();
         isOneGroup = led.size() == 1 || led.stream().allMatch(service -> service.replicas() == 1);
+        secrets = system.secrets();
         ServiceHost host = ServiceSystem.host();
         system.services().forEach((name, service) -> {
-            ServiceHost.Launcher launcher =
-                    prepare("services." + name, () -> host.service(service, system.directory(), ServiceCluster::sql));
+            ServiceHost.Launcher launcher = prepare(
+                    "services." + name,
+                    () -> host.service(service, system.directory(), ServiceCluster::sql, this::filter));
             for (String node : service.nodes(name)) {
                 launchers.put(node, launcher);
                 if (service.replicas() > 1) {
@@ -61,8 +69,28 @@ public final class ServiceCluster implements Cluster, ClusterHooks {
         ServiceSystem.TestSpec test = system.test();
         Stream.of(test.run(), test.verify())
                 .filter(Objects::nonNull)
-                .forEach(command ->
-                        commands.add(prepare("test", () -> host.test(command, test.inputs(), system.directory()))));
+                .forEach(command -> commands.add(
+                        prepare("test", () -> host.test(command, test.inputs(), system.directory(), this::filter))));
+    }
+
+    /** Hides the secrets in a printed line. Orrery's own remarks keep their words. */
+    private String filter(String line) {
+        int quotation = line.startsWith(ServiceHost.FAILED_COMMAND) ? ServiceHost.FAILED_COMMAND.length() : 0;
+        String shown = UrlSecrets.hide(
+                secrets.hide(line, line.endsWith(ServiceHost.REFUSED_CALL) ? line.length() : quotation));
+        if (!shown.equals(line)) {
+            originals.put(shown, line);
+        }
+        return shown;
+    }
+
+    /** Returns a line as its program printed it, for a check. It must not become output. */
+    public String original(String line) {
+        return originals.getOrDefault(line, line);
+    }
+
+    public Secrets secrets() {
+        return secrets;
     }
 
     private static ServiceHost.Launcher prepare(String key, Supplier<ServiceHost.Launcher> preparation) {

@@ -9,9 +9,12 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SetupException;
 import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -55,6 +58,29 @@ public record ServiceSystem(String directory, Map<String, Service> services, Tes
             boolean reachesAllSides) {
         /** The value of {@code history} for events in the output of all programs. */
         public static final String OUTPUT = "output";
+    }
+
+    /** Collects the values that no output may show. Any program can learn and print the values of another. */
+    Secrets secrets() {
+        Secrets secrets = new Secrets(value -> services.entrySet().stream()
+                .anyMatch(each -> each.getKey().equals(value)
+                        || each.getValue().nodes(each.getKey()).contains(value)));
+        List<Service.Inputs> inputs = new ArrayList<>(List.of(test.inputs()));
+        List<@Nullable String> texts = new ArrayList<>(Arrays.asList(test.run(), test.verify()));
+        for (Service service : services.values()) {
+            inputs.add(service.inputs());
+            texts.addAll(Arrays.asList(service.command(), service.prepare()));
+            texts.addAll(service.redis() == null ? List.of() : service.redis());
+            texts.addAll(
+                    service.postgres() == null ? List.of() : service.postgres().settings());
+        }
+        for (Service.Inputs each : inputs) {
+            each.environment().forEach(secrets::add);
+            texts.addAll(each.environment().values());
+            texts.addAll(each.files().values());
+        }
+        texts.stream().filter(Objects::nonNull).forEach(secrets::addPasswords);
+        return secrets;
     }
 
     /** Returns a scenario's services; empty if it has another kind of system. */

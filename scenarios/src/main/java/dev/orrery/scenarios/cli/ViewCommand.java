@@ -102,7 +102,12 @@ final class ViewCommand extends Subcommand {
                 RunFolder.RESULT, RunFolder.TRACE, KeyStepsFile.NAME, RunFolder.SHRINKING, RunFolder.EXPLANATION)) {
             Path file = run.resolve(name);
             if (Files.exists(file) && Files.getLastModifiedTime(file).compareTo(written) > 0) {
-                return Report.writePage(run);
+                try {
+                    return Report.writePage(run);
+                } catch (IOException kept) {
+                    report("note: the report opens as it is: " + kept.getMessage());
+                    break;
+                }
             }
         }
         return page;

@@ -125,7 +125,7 @@ public record BalanceRequest(
         try {
             byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
             KeyCounts keys = KeyCounts.read(KeyReader.wholeLines(new ByteArrayInputStream(bytes), ""));
-            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of());
+            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -167,7 +167,8 @@ public record BalanceRequest(
             warnings.add("--then has fewer nodes than --replicas, so every key loses a replica");
         }
         Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
-        BalanceAnalysis analysis = new BalanceAnalysis(chosen, keys, name.isEmpty(), replication, ranks, progress);
+        BalanceAnalysis analysis = new BalanceAnalysis(
+                chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
         SimulationReport simulation = simulated == null
                 ? null
                 : new SimulationReport(new PolicyComparison(chosen, simulated, activities.apply("simulating")));

@@ -37,7 +37,7 @@ public record SweepPlan(
     public static SweepPlan of(String name, Subject subject, SeedRange seeds) {
         return new SweepPlan(
                 name,
-                subject.overrides().arguments(),
+                subject.overrides().shown(),
                 Fingerprint.of(subject),
                 subject.scenario().expectedFailure().orElse(RunOutcome.PASS),
                 subject.scenario().goals(),

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Looks for a canary in all file names, and in all files that are meant for sharing. */
+/** Tests that pages hide replayed keys and keep everything else, and that their commands work. {@link PlantedTokenTest} searches all other output. */
 @Tag("slow")
 final class PrivateInputTest {
     private static final String CANARY = "canary";
@@ -98,27 +98,6 @@ final class PrivateInputTest {
         assertNotEquals(before, after);
         assertIterableEquals(
                 before.lines().toList(), after.replace(", A=hidden", "").lines().toList());
-    }
-
-    @Test
-    void valuesInAHistoryStayPrivate() throws IOException {
-        ServicesTest.requireNativePrograms();
-        Files.writeString(folder.resolve("own.yaml"), """
-        name: own
-        duration: 1s
-        services: {api: {command: sleep 1000, mount: []}}
-        test:
-          mount: []
-          environment: {KEY: canary-key, VALUE: canary-value-that-is-too-long-for-a-label}
-          history: /data/history.jsonl
-          run: |
-            op() { sleep 0.1; echo '{"process":0,"type":"'$1'","f":"'$2'","key":"'$KEY'","value":'$3'}' >> /data/history.jsonl; }
-            op invoke write '"a"'; op ok write '"a"'; op invoke read null; op ok read '"'$VALUE'"'
-        """);
-        orrery(1, "run ~/own.yaml --seed 1 --charts --out ~/out");
-        orrery(1, "sweep ~/own.yaml --seeds 1 --junit ~/sweep.xml --out ~/out");
-        assertTrue(Files.readString(files(".*/history.edn").get(0)).contains(CANARY));
-        assertNoCanary();
     }
 
     @Test

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.Program.Outcome;
-import dev.orrery.scenarios.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -22,7 +22,9 @@ final class Console {
     private final Deque<String> last = new ArrayDeque<>();
 
     Consumer<String> listener = text -> {};
-    UnaryOperator<String> portable = text -> text;
+
+    /** Changes a line before it is logged, traced or quoted. Readiness and roles depend on the original line. */
+    UnaryOperator<String> filter = text -> text;
 
     /** Creates a console that also reports a role, if a line contains its key. */
     Console(Host host, Map<String, String> roles) {
@@ -51,13 +53,14 @@ final class Console {
     }
 
     void print(String text) {
-        host.print(portable.apply(text));
+        String shown = filter.apply(text);
+        host.print(shown);
         listener.accept(text);
         roles.entrySet().stream()
                 .filter(role -> text.contains(role.getKey()))
                 .max(Comparator.comparingInt(role -> role.getKey().length()))
                 .ifPresent(role -> host.role(role.getValue()));
-        String quoted = text.strip();
+        String quoted = shown.strip();
         last.add(quoted.length() > MAX_QUOTED_LENGTH ? quoted.substring(0, MAX_QUOTED_LENGTH) + "…" : quoted);
         if (last.size() > MAX_LAST_LINES) {
             last.remove();

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** The host that runs a scenario's services and its test as native programs. */
 public final class NativeServices implements ServiceHost {
     @Override
-    public Launcher service(Service service, String directory, UnaryOperator<String> scripts) {
+    public Launcher service(
+            Service service, String directory, UnaryOperator<String> scripts, UnaryOperator<String> filter) {
         Workspace workspace = new Workspace(service.inputs(), Path.of(directory));
         try {
             NativeProgram program = service.command() != null
@@ -34,9 +35,9 @@ public final class NativeServices implements ServiceHost {
                     program = program.role(role.getKey(), printed);
                 }
             }
-            return new Prepared(program.restarting(service.restart()), service, directory);
+            return new Prepared(program.restarting(service.restart()), service, directory, filter);
         } catch (IllegalArgumentException | SimulationException failed) {
-            throw new SetupException(String.valueOf(failed.getMessage()), /* isUnsupported= */ false);
+            throw new SetupException(filter.apply(String.valueOf(failed.getMessage())), /* isUnsupported= */ false);
         }
     }
 
@@ -54,11 +55,12 @@ public final class NativeServices implements ServiceHost {
     }
 
     @Override
-    public Launcher test(String command, Service.Inputs inputs, String directory) {
+    public Launcher test(String command, Service.Inputs inputs, String directory, UnaryOperator<String> filter) {
         return new Prepared(
                 new Workspace(inputs, Path.of(directory)).command(command).restarting(Service.Restart.NO),
                 null,
-                directory);
+                directory,
+                filter);
     }
 
     @Override
@@ -74,15 +76,17 @@ public final class NativeServices implements ServiceHost {
     }
 
     /** The program of a service, or of the test if the service is null. */
-    private record Prepared(NativeProgram program, @Nullable Service service, String directory) implements Launcher {
+    private record Prepared(
+            NativeProgram program, @Nullable Service service, String directory, UnaryOperator<String> filter)
+            implements Launcher {
         @Override
         public Boot boot(Host host, List<NodeId> nodes, Map<String, String> replicas) {
             NativeProcess process = new NativeProcess(() -> program, host, nodes, (lastLines, status) -> {});
             process.replicas = replicas;
             // A stack trace must be the same in every checkout, or a moved run would not replay.
             Pattern paths = Pattern.compile(Pattern.quote(directory) + "(?=(/[\\w.-]+))");
-            process.console.portable = line -> paths.matcher(line)
-                    .replaceAll(path -> Files.exists(Path.of(path.group() + path.group(1))) ? "." : "$0");
+            process.console.filter = line -> filter.apply(paths.matcher(line)
+                    .replaceAll(path -> Files.exists(Path.of(path.group() + path.group(1))) ? "." : "$0"));
             return new Boot(
                     process,
                     service == null ? () -> null : new Readiness(service, process, host)::obstacle,

@@ -6,6 +6,7 @@ import dev.orrery.sim.check.certificate.Certificate;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.check.certificate.Linearization;
 import dev.orrery.sim.history.ControlCharacters;
+import dev.orrery.sim.history.UrlSecrets;
 import java.util.ArrayList;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -46,9 +47,9 @@ public record CheckResult(
         INCONCLUSIVE
     }
 
-    /** Copies the list and escapes control characters in the message, since it may quote values from a recorded history. */
+    /** Copies the list. Escapes control characters and hides the queries of URLs in the message, since it may quote values from a recorded history. */
     public CheckResult {
-        message = ControlCharacters.escapeInLines(message);
+        message = ControlCharacters.escapeInLines(UrlSecrets.hide(message));
         operations = List.copyOf(operations);
         notExercised = outcome == Outcome.PASS ? notExercised : null;
     }

@@ -135,10 +135,16 @@ public final class History {
     @API(status = INTERNAL)
     public History shownAs(UnaryOperator<Operation> change) {
         History other = withTimes(LongUnaryOperator.identity());
-        other.operations.replaceAll(change);
+        other.replaceOperations(change);
         other.withoutEffect.or(withoutEffect);
         other.origin = origin;
         return other;
+    }
+
+    /** Changes the operations in place, with the restrictions of {@link #shownAs}. */
+    @API(status = INTERNAL)
+    public void replaceOperations(UnaryOperator<Operation> change) {
+        operations.replaceAll(change);
     }
 
     private History whole(UnaryOperator<Operation> change, LongUnaryOperator time) {

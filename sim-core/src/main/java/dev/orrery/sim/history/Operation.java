@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,25 @@ public record Operation(
     /** Returns a copy of this operation with the given response. */
     public Operation withOutput(@Nullable Object answer) {
         return completed(outcome, answer, error, completedAt);
+    }
+
+    /** Returns a copy whose key, input, output and error a function has changed. The function must turn a string into a string. */
+    @API(status = API.Status.INTERNAL)
+    public Operation withValues(UnaryOperator<@Nullable Object> change) {
+        return new Operation(
+                index,
+                process,
+                client,
+                f,
+                change.apply(key),
+                change.apply(input),
+                change.apply(output),
+                intendedAt,
+                invokedAt,
+                completedAt,
+                outcome,
+                (String) change.apply(error),
+                workNanos);
     }
 
     /** Returns a copy of this operation with the given name. */

@@ -51,12 +51,13 @@ public interface ServiceHost {
      * Prepares a service.
      *
      * @param scripts reads an SQL script from its absolute path
+     * @param filter hides the secrets in a line that the program prints
      * @throws dev.orrery.sim.system.SetupException if a program or a file is missing, or the preparation fails
      */
-    Launcher service(Service service, String directory, UnaryOperator<String> scripts);
+    Launcher service(Service service, String directory, UnaryOperator<String> scripts, UnaryOperator<String> filter);
 
     /** Prepares a test's command, which ends at its first error and never restarts. */
-    Launcher test(String command, Service.Inputs inputs, String directory);
+    Launcher test(String command, Service.Inputs inputs, String directory, UnaryOperator<String> filter);
 
     /** Returns checksums of the files under some paths, by their relative paths. Orrery's own output is omitted. */
     SortedMap<String, String> checksums(List<String> paths, String directory);

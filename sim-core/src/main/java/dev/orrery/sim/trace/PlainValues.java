@@ -1,6 +1,7 @@
 package dev.orrery.sim.trace;
 
 import dev.orrery.sim.history.ControlCharacters;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.SelfDescribingMessage;
 import java.lang.reflect.Array;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,9 @@ public final class PlainValues {
     private static final int MAX_DEPTH = 6;
 
     private final ValueText json = new ValueText(false);
+
+    /** Hides the secrets in a string. */
+    UnaryOperator<String> filter = UrlSecrets::hide;
 
     /** Returns whether a value has no parts, and its text contains no memory address. */
     public static boolean isScalar(Object value) {
@@ -53,7 +58,7 @@ public final class PlainValues {
         if (value == null || depth > MAX_DEPTH) {
             return value == null ? "null" : "…";
         } else if (isScalar(value)) {
-            return scalar(value);
+            return filter.apply(scalar(value));
         } else if (value instanceof SelfDescribingMessage message) {
             return text(message.contents(), depth + 1);
         } else if (value instanceof Optional<?> optional) {
@@ -110,7 +115,8 @@ public final class PlainValues {
 
     /** Shows the bytes of a text protocol as text. */
     private String bytes(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        String text = filter.apply(new String(bytes, StandardCharsets.ISO_8859_1));
+        json.filter = filter;
         return text.chars().allMatch(c -> (c >= ' ' && c <= '~') || c == '\r' || c == '\n')
                 ? '"' + text.replace("\r\n", " ").replace('\n', ' ').strip() + '"'
                 : json.text(bytes).replace("\"", "");

@@ -34,6 +34,7 @@ final class StepReader {
 
     StepReader(TraceLog log) {
         this.log = log;
+        values.filter = log.filter;
         trace = new Trace(log);
         words = new TraceWords(log);
         stepOf = new int[position(log.next())];
@@ -114,7 +115,7 @@ final class StepReader {
     private String message(long send) {
         Message message = Objects.requireNonNull(trace.sent(send));
         return message instanceof TransportMessage transport
-                ? transport.payload(values)
+                ? log.filter.apply(transport.payload(values))
                 : SelfDescribingMessage.kindOf(message) + " " + values.text(message);
     }
 

@@ -1,6 +1,7 @@
 package dev.orrery.sim.trace;
 
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.SelfDescribingMessage;
 import java.util.Objects;
@@ -13,7 +14,11 @@ import org.jspecify.annotations.Nullable;
 public final class TraceLine {
     private final ValueText values = new ValueText(false);
 
+    /** The conversion of what the system sends and stores, which may contain secrets. */
+    private final ValueText contents = new ValueText(false);
+
     void write(TraceLog log, long id, JsonText out) {
+        contents.filter = log.filter;
         TraceKind kind = log.kind(id);
         Object object = log.object(id);
         out.raw("{\"i\":").number(id).raw(",\"t\":").number(log.time(id));
@@ -35,7 +40,7 @@ public final class TraceLine {
                 out.raw(",\"m\":").number(id);
                 text("to", name(log, log.peer(id)), out);
                 text("type", object instanceof Message message ? SelfDescribingMessage.kindOf(message) : "", out);
-                value("body", object, out);
+                content("body", object, out);
             }
             case RECV -> {
                 out.raw(",\"m\":").number(log.number(id));
@@ -55,9 +60,9 @@ public final class TraceLine {
             case HEAL -> value("id", object, out);
             case SHOWS -> {
                 StateChanges shown = (StateChanges) Objects.requireNonNull(object);
-                value("d", shown.values(), out);
+                content("d", shown.values(), out);
                 if (!shown.highlighted().isEmpty()) {
-                    value("highlights", shown.highlighted(), out);
+                    content("highlights", shown.highlighted(), out);
                 }
             }
             case RESTART, END -> {}
@@ -84,13 +89,13 @@ public final class TraceLine {
         } else if (object instanceof Operation operation) {
             writeOperation(log.kind(id), operation, out);
         } else if (object instanceof DiskEvent disk) {
-            text("event", disk.text(), out);
+            content("event", disk.text(), out);
             text("disk", disk.what(), out);
         } else if (object instanceof TracedFault fault) {
             writeFault(fault, out);
         } else if (object instanceof TraceRecorder.Violation violation) {
             text("prop", violation.property(), out);
-            text("msg", violation.message(), out);
+            text("msg", UrlSecrets.hide(violation.message()), out);
             value("nodes", violation.nodes(), out);
         }
     }
@@ -100,11 +105,11 @@ public final class TraceLine {
         out.raw(",\"process\":").number(operation.process());
         text("f", operation.f(), out);
         if (operation.key() != null) {
-            value("key", operation.key(), out);
+            content("key", operation.key(), out);
         }
         switch (kind) {
-            case INVOKE -> value("value", operation.input(), out);
-            case OK -> value("value", operation.output(), out);
+            case INVOKE -> content("value", operation.input(), out);
+            case OK -> content("value", operation.output(), out);
             default -> value("why", operation.error(), out);
         }
     }
@@ -125,6 +130,11 @@ public final class TraceLine {
     private void value(String key, @Nullable Object value, JsonText out) {
         out.raw(",\"").raw(key).raw("\":");
         values.write(value, out);
+    }
+
+    private void content(String key, @Nullable Object value, JsonText out) {
+        out.raw(",\"").raw(key).raw("\":");
+        contents.write(value, out);
     }
 
     private static void text(String key, @Nullable String text, JsonText out) {

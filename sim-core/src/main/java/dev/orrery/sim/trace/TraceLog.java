@@ -1,10 +1,12 @@
 package dev.orrery.sim.trace;
 
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,9 @@ final class TraceLog {
     /** Whether lines contain the numbers of steps, and the events of disks are recorded. */
     boolean hasSteps;
 
+    /** Hides the secrets in the keys and the messages of events, which are kept as the system used them. */
+    UnaryOperator<String> filter = UrlSecrets::hide;
+
     /**
      * Creates an empty log.
      *
@@ -55,8 +60,9 @@ final class TraceLog {
     }
 
     /** Creates a log of the events in one full chunk. */
-    private TraceLog(Chunk chunk, long first, List<NodeId> nodes, boolean hasSteps) {
-        this.hasSteps = hasSteps;
+    private TraceLog(Chunk chunk, long first, List<NodeId> nodes, TraceLog whole) {
+        hasSteps = whole.hasSteps;
+        filter = whole.filter;
         maxChunks = 1;
         chunks.add(chunk);
         this.nodes = nodes;
@@ -107,7 +113,7 @@ final class TraceLog {
             chunks.add(new Chunk());
         } else {
             if (listener != null) {
-                listener.accept(new TraceLog(chunks.get(place), first, presentNodes(), hasSteps));
+                listener.accept(new TraceLog(chunks.get(place), first, presentNodes(), this));
                 chunks.set(place, new Chunk());
             }
             first += EVENTS_PER_CHUNK;

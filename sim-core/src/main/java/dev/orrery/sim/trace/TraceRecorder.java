@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Records the events of a run. Each event gets the next id, from 1, and as its cause the id of the event that was being handled; 0 if there
@@ -47,6 +48,11 @@ public final class TraceRecorder implements History.Listener {
     public void recordSteps(BiConsumer<Process, StatePanel> reader) {
         log.hasSteps = true;
         stateReader = reader;
+    }
+
+    /** Sets the function that hides the secrets in keys and messages. By default, it hides the queries of URLs. */
+    public void filter(UnaryOperator<String> filter) {
+        log.filter = filter;
     }
 
     /** Returns whether {@link #recordSteps} was called. */

@@ -17,6 +17,7 @@ final class TraceWords {
 
     TraceWords(TraceLog log) {
         this.log = log;
+        values.filter = text -> log.filter.apply(text);
     }
 
     String of(long id) {
@@ -51,7 +52,7 @@ final class TraceWords {
         } else if (object instanceof Operation operation) {
             return operation(log.kind(id), operation);
         } else if (object instanceof DiskEvent disk) {
-            return node + " " + disk.text();
+            return node + " " + log.filter.apply(disk.text());
         } else if (object instanceof TracedFault fault) {
             return "fault " + fault.id() + ", " + fault.op() + ": " + fault.what();
         } else if (object instanceof TraceRecorder.Violation violation) {

@@ -4,6 +4,7 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.SelfDescribingMessage;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ final class ValueText {
 
     private final RecordShapes shapes = new RecordShapes();
     private final boolean allBytes;
+
+    /** Hides the secrets in a string. */
+    UnaryOperator<String> filter = UnaryOperator.identity();
 
     /**
      * Creates a conversion.
@@ -44,7 +49,7 @@ final class ValueText {
         if (value == null) {
             out.raw("null");
         } else if (value instanceof String text) {
-            out.string(text);
+            out.string(filter.apply(text));
         } else if (value instanceof Long
                 || value instanceof Integer
                 || value instanceof Short
@@ -86,7 +91,7 @@ final class ValueText {
         out.raw('{');
         String text = record instanceof TransportMessage transport ? transport.text() : null;
         if (text != null) {
-            out.raw("\"text\":").string(text).raw(',');
+            out.raw("\"text\":").string(filter.apply(text)).raw(',');
         }
         RecordShapes.Component[] components = shapes.of(record.getClass());
         for (int i = 0; i < components.length; i++) {
@@ -100,7 +105,7 @@ final class ValueText {
     }
 
     private void writeBytes(byte[] bytes, JsonText out) {
-        if (bytes.length > SHORT_BYTES && !allBytes) {
+        if (!allBytes && (bytes.length > SHORT_BYTES || hasSecret(bytes))) {
             out.string(bytes.length + " bytes");
             return;
         }
@@ -109,6 +114,11 @@ final class ValueText {
             out.hex(b, 2);
         }
         out.raw('"');
+    }
+
+    private boolean hasSecret(byte[] bytes) {
+        String text = new String(bytes, StandardCharsets.UTF_8);
+        return !filter.apply(text).equals(text);
     }
 
     private void writeCollection(Collection<?> values, JsonText out) {
@@ -140,7 +150,7 @@ final class ValueText {
         map.forEach((key, value) -> byText.put(key instanceof String name ? name : text(key), value));
         String separator = "{";
         for (Map.Entry<String, @Nullable Object> entry : byText.entrySet()) {
-            out.raw(separator).string(entry.getKey()).raw(':');
+            out.raw(separator).string(filter.apply(entry.getKey())).raw(':');
             write(entry.getValue(), out);
             separator = ",";
         }

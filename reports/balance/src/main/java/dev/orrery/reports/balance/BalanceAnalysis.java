@@ -8,6 +8,7 @@ import dev.orrery.reports.balance.Assignment.Usage;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.history.UrlSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,6 +40,8 @@ public final class BalanceAnalysis {
 
     /** Whether the user gave no keys, so that generated keys stand for the hash space. */
     final boolean isKeyless;
+
+    private final boolean hasPrivateKeys;
 
     final Assignment current;
     final Map<String, Load> loads;
@@ -74,11 +77,13 @@ public final class BalanceAnalysis {
             ChosenPlacement input,
             KeyCounts keys,
             boolean isKeyless,
+            boolean hasPrivateKeys,
             Replication replication,
             boolean rank,
             Progress progress) {
         this.keys = keys;
         this.isKeyless = isKeyless;
+        this.hasPrivateKeys = hasPrivateKeys;
         this.input = input;
         current = new Assignment(new Assignment.Subject(keys, isKeyless, replication), input.placement());
         loads = current.loads();
@@ -113,6 +118,12 @@ public final class BalanceAnalysis {
 
     boolean hasGroups() {
         return groups.size() < keys.size();
+    }
+
+    /** Returns one of the keys or groups as the report shows it, without its secrets. */
+    String label(KeyCounts counts, int index) {
+        String key = counts.text(index);
+        return hasPrivateKeys ? UrlSecrets.hash(key) : UrlSecrets.hide(key);
     }
 
     /** Returns whether one of the {@link #groups} may stand for Kafka records without a key. */

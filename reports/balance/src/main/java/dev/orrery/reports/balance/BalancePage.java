@@ -154,7 +154,7 @@ final class BalancePage {
 
     private void hotKeys() {
         if (analysis.input.assumed() || analysis.isKeyless) {
-            // The placement of these keys was not requested, and URLs may hold secrets.
+            // The placement of these keys was not requested.
             return;
         }
         page.section("hot-keys", "Hot keys");

@@ -95,7 +95,7 @@ record BalanceTables(BalanceAnalysis analysis) {
                         Arrays.stream(keys.hottest(analysis.isKeyless ? 0 : HOT_KEYS))
                                 .boxed()
                                 .toList())
-                .column("key", "key", KEY, keys::text)
+                .column("key", "key", KEY, key -> analysis.label(keys, key))
                 .column(
                         "node",
                         "node",
@@ -112,7 +112,7 @@ record BalanceTables(BalanceAnalysis analysis) {
         return new Sheet<>(
                         "hot-groups",
                         Arrays.stream(groups.hottest(HOT_KEYS)).boxed().toList())
-                .column("group", "hashed part", KEY, groups::text)
+                .column("group", "hashed part", KEY, group -> analysis.label(groups, group))
                 .column("requests", "requests", COUNT, group -> groups.requests(group))
                 .column(
                         "fraction",

@@ -72,7 +72,7 @@ record Findings(BalanceAnalysis analysis) {
                                         ? "Only a part of each key is hashed, so keys stay together in "
                                                 + Format.count(keys.size(), "group") + ". The hottest group, "
                                         : "The hottest key, ")
-                                + Format.key(keys.text(hottest)) + ", gets "
+                                + Format.key(analysis.label(keys, hottest)) + ", gets "
                                 + percent((double) keys.requests(hottest) / keys.requests()) + " of all requests.",
                 "With these keys, even an ideal hash function gives " + times(skew.low()) + " to " + times(skew.high())
                         + " (90% of trials).",

@@ -263,7 +263,7 @@ final class Recommendation {
                                 + times(analysis.skew.high()) + " on these keys";
         return "Spread the hot keys instead of changing the algorithm, because " + cause + ": "
                 + (analysis.hasGroups()
-                        ? "split, cache or replicate groups such as " + Format.key(keys.text(hottest))
+                        ? "split, cache or replicate groups such as " + Format.key(analysis.label(keys, hottest))
                         : analysis.input.algorithm() == Algorithm.KAFKA
                                 ? "split them with a suffix, if their records need not stay in order"
                                 : "cache or replicate them")

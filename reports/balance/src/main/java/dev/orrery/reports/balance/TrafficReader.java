@@ -32,12 +32,15 @@ import org.jspecify.annotations.Nullable;
 /** A reader that takes from a key file what a configuration would hash: the right part of the requests for the right servers. */
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
+    private static final Pattern PRIVATE_FIELD =
+            Pattern.compile("(?i)\\barg|query|param|urlp|cook|auth|token|session|(hdr\\(|http_)(?!host)");
 
     /**
      * The keys of a file, with what was detected and with the reasons why the real servers may get other requests.
      *
      * @param doubts the warnings with which no threshold can pass
      * @param confirmsPlacement whether the file shows that the requests went to the predicted servers
+     * @param hasPrivateKeys whether a key can be a secret by itself, because it comes from a query, a cookie or a header
      */
     public record Traffic(
             KeyCounts keys,
@@ -46,7 +49,8 @@ public final class TrafficReader {
             List<String> doubts,
             double malformedFraction,
             boolean confirmsPlacement,
-            Map<String, Long> served) {}
+            Map<String, Long> served,
+            boolean hasPrivateKeys) {}
 
     private final NodeGroup group;
     private final @Nullable String hashed;
@@ -121,7 +125,8 @@ public final class TrafficReader {
                 doubts,
                 openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
-                filter.served);
+                filter.served,
+                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find());
     }
 
     /** Returns whether the log had requests, but only for other servers. */

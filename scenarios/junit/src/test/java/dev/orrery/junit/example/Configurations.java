@@ -19,7 +19,10 @@ public final class Configurations {
     private Configurations() {}
 
     private static void run(Trial trial, boolean isBroken) {
-        trial.servers(1, Store::new).clients(1, StoreClient::ofPrimary).withoutFaults().run(Duration.ofSeconds(1));
+        trial.servers(1, Store::new)
+                .clients(1, StoreClient::ofPrimary)
+                .withoutFaults()
+                .run(Duration.ofSeconds(1));
         assertFalse(isBroken);
     }
 

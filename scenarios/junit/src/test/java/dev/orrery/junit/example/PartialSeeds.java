@@ -51,6 +51,8 @@ public class PartialSeeds {
     private static void runTwice(Trial trial, boolean isFaultOmitted) {
         store(trial).run(Duration.ofSeconds(1));
         String start = isFaultOmitted ? "when: {event: never}" : "at: 100ms";
-        trial.faults("[{pause: n1, " + start + ", for: 10ms}]").run(Duration.ofSeconds(1));
+        trial.event("never", "count")
+                .faults("[{pause: n1, " + start + ", for: 10ms}]")
+                .run(Duration.ofSeconds(1));
     }
 }

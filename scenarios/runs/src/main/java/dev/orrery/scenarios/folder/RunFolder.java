@@ -76,7 +76,19 @@ public final class RunFolder implements AutoCloseable {
 
     /** The names of a run's files, without its charts and its shrunk case. */
     static final List<String> FILES = List.of(
-            RESULT, EXPLANATION, STUDY, HISTORY, LOG, SCENARIO, PLAN, PROGRAM_HASH, TRACE, KeyStepsFile.NAME, REPORT, Fingerprint.MOUNTS, Fingerprint.CLASSES);
+            RESULT,
+            EXPLANATION,
+            STUDY,
+            HISTORY,
+            LOG,
+            SCENARIO,
+            PLAN,
+            PROGRAM_HASH,
+            TRACE,
+            KeyStepsFile.NAME,
+            REPORT,
+            Fingerprint.MOUNTS,
+            Fingerprint.CLASSES);
 
     private final Path base;
     private final String scenario;

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.language;
 
 import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
@@ -30,13 +31,10 @@ public record Overrides(List<String> arguments) {
     /** The file as it is. */
     public static final Overrides NONE = new Overrides(List.of());
 
-    /** A password in a URL, or in a setting of Redis or PostgreSQL. The first group is the text before it, and the second is the password. */
-    public static final Pattern PASSWORD = Pattern.compile(
-            "(?i)(://[^\\s/:@]*:(?=[^\\s/]*@)|(?:requirepass|masterauth|auth-pass +\\S+|-pass) +|password *= *|(?:\\buser |\\G(?!^))[^>\\n]*? >)"
-                    + "(\"[^\"]*\"|'[^']*'|(?<=:)[^\\s/]+(?=@)|(?<=[?&;]password=)[^\\s&;]+|[^\\s\"']+)");
-
     private static final Pattern ARGUMENT = Pattern.compile("[^\\s=.]+(\\.[^\\s=.]+)*=.*");
-    private static final Pattern PRIVATE = Pattern.compile("\\.environment[.=]|environment['\" ]*:|arrivals[=: ]+\\[");
+    private static final Pattern PRIVATE =
+            Pattern.compile("\\.environment[.=]|environment['\" ]*:|arrivals[=: ]+\\[|keys\\.names="
+                    + "|^(services|test)\\b.*\\b(command|prepare|run|verify|files)[.=:'\"]");
     private static final String COMMENT = "# " + OPTION + " ";
     private static final String REMOVED = "null";
 
@@ -72,10 +70,11 @@ public record Overrides(List<String> arguments) {
                 : NONE;
     }
 
-    /** Returns an argument for reports and directory names: a hash replaces environment values, passwords and replayed requests. */
+    /** Returns an argument for all output: a hash replaces environment values, passwords, commands and replayed requests. */
     public static String shown(String argument) {
-        return (PRIVATE.matcher(argument).find() || PASSWORD.matcher(argument).find())
-                        && !argument.endsWith("=" + REMOVED)
+        return (PRIVATE.matcher(argument).find()
+                                || Secrets.PASSWORD.matcher(argument).find())
+                        && !argument.matches("[^=]*=(" + REMOVED + "|hidden-[0-9a-f]+)")
                 ? argument.substring(0, argument.indexOf('=')) + "=hidden-"
                         + Long.toHexString(Mix.hash(argument) >>> 32)
                 : argument;
@@ -115,7 +114,7 @@ public record Overrides(List<String> arguments) {
 
     /** Returns the arguments as a text, for excerpts in reports. */
     public SourceText source() {
-        return new SourceText(OPTION, arguments);
+        return new SourceText(OPTION, shown());
     }
 
     /**

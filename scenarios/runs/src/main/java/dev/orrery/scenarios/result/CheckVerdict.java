@@ -6,6 +6,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import dev.orrery.sim.check.certificate.Certificate;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.history.ControlCharacters;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 import org.apiguardian.api.API;
@@ -36,10 +37,10 @@ public record CheckVerdict(
         @Nullable String notExercised,
         @Nullable Long step) {
 
-    /** Copies the list, and escapes control characters in the message, which may come from a user's system. */
+    /** Copies the list. Escapes control characters and hides the queries of URLs in the message, which may come from a user's system. */
     @API(status = INTERNAL)
     public CheckVerdict {
-        message = ControlCharacters.escapeInLines(message);
+        message = ControlCharacters.escapeInLines(UrlSecrets.hide(message));
         operations = List.copyOf(operations);
         notExercised = notExercised == null ? null : ControlCharacters.escape(notExercised);
     }

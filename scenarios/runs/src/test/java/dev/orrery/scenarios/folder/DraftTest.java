@@ -181,12 +181,7 @@ final class DraftTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "JUNIT, ''",
-        "JUNIT, new",
-        "EXPORT, new",
-        "EXPORT, '#[Logged with orrery, a seed 0x1]'"
-    })
+    @CsvSource({"JUNIT, ''", "JUNIT, new", "EXPORT, new", "EXPORT, '#[Logged with orrery, a seed 0x1]'"})
     void fileThatIsEmptyOrEqualOrAnExportIsReplaced(OutputKind kind, String existing) throws Exception {
         create(existing, "a");
         OutputFile.write(directory.resolve("a"), kind, "new");

@@ -23,6 +23,7 @@ import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Interval;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.history.UrlSecrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -350,7 +351,7 @@ public final class LinearizabilityCheck implements HistoryCheck {
     }
 
     private static String keyName(@Nullable Object key) {
-        return key == null ? "the only object" : "key " + ControlCharacters.escape(key.toString());
+        return key == null ? "the only object" : "key " + ControlCharacters.escape(UrlSecrets.hide(key.toString()));
     }
 
     /** The legal orders found, each confirmed by the {@link LinearizationVerifier}. */

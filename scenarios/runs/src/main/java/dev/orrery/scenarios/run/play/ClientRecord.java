@@ -4,6 +4,7 @@ import dev.orrery.scenarios.run.observe.OperationSteps;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.latency.CriticalPaths;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestLedger;
@@ -38,6 +39,13 @@ public record ClientRecord(
         OperationSteps steps) {
     static ClientRecord of(RunSetup setup, RunKind kind) {
         History history = setup.simulation().history();
+        if (setup.scenario().workload().hooks().usesKeyNames()) {
+            // The system needed the real keys, but the later stages only tell them apart.
+            history.replaceOperations(operation -> operation.key() instanceof String key
+                            && !UrlSecrets.hide(key).equals(key)
+                    ? operation.withValues(value -> value instanceof String text ? UrlSecrets.hide(text) : value)
+                    : operation);
+        }
         long now = setup.simulation().now();
         Optional<Clients> clients = kind.clients();
         return new ClientRecord(

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -61,7 +62,8 @@ final class PrintedHistory {
         }
     }
 
-    PrintedHistory(ProgramOutput output) {
+    /** Reads the events from the original lines, because the filter for secrets may have replaced a number or a name. */
+    PrintedHistory(ProgramOutput output, UnaryOperator<String> originals) {
         Deque<Down> downs = new ArrayDeque<>(output.downs());
         for (int i = 0; i < output.lines().size(); i++) {
             while (!downs.isEmpty() && downs.element().linesBefore() <= i) {
@@ -69,9 +71,9 @@ final class PrintedHistory {
                 endClients(new Entry(down.at(), down.node(), "nothing more"));
             }
             Entry line = output.lines().get(i);
-            if (OPERATION.matcher(line.text()).find()
-                    && TYPE.matcher(line.text()).find()) {
-                read(line);
+            String original = originals.apply(line.text());
+            if (OPERATION.matcher(original).find() && TYPE.matcher(original).find()) {
+                read(line, original);
             }
         }
     }
@@ -102,8 +104,8 @@ final class PrintedHistory {
         return (client + "/").startsWith(ServiceSystem.TEST + "/");
     }
 
-    private void read(Entry line) {
-        Map<Object, Object> event = parse(line.text());
+    private void read(Entry line, String original) {
+        Map<Object, Object> event = parse(original);
         if (event.isEmpty()) {
             unreadable = unreadable == null ? line : unreadable;
             return;

@@ -12,6 +12,7 @@ import dev.orrery.sim.fault.ClockFault;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.ProcessExit;
 import dev.orrery.sim.request.RequestLedger;
@@ -76,7 +77,8 @@ final class ServiceRun implements RunKind, Observer {
         faults = setup.faults();
         rule = new CrashRule(simulation, faults);
         timeout = system.test().timeout();
-        history = system.test().history() == null ? null : new TestHistory(system, simulation, setup.log());
+        history = system.test().history() == null ? null : new TestHistory(system, simulation, setup.log(), cluster);
+        simulation.filterTrace(text -> UrlSecrets.hide(cluster.secrets().hide(text)));
     }
 
     @Override

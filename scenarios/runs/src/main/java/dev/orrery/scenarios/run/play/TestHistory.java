@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.play;
 
+import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.history.CheckRequest;
 import dev.orrery.scenarios.history.HistoryChecker;
@@ -42,6 +43,7 @@ public final class TestHistory {
     private final ServiceSystem system;
     private final Simulation simulation;
     private final ProgramOutput output;
+    private final ServiceCluster cluster;
     private final String path;
     private final List<Check.OnHistory> checks = new ArrayList<>();
 
@@ -57,7 +59,8 @@ public final class TestHistory {
     /** The file's content when the first fault started; null before that. */
     private byte @Nullable [] beforeFirstFault;
 
-    TestHistory(ServiceSystem system, Simulation simulation, ProgramOutput output) {
+    TestHistory(ServiceSystem system, Simulation simulation, ProgramOutput output, ServiceCluster cluster) {
+        this.cluster = cluster;
         this.system = system;
         this.simulation = simulation;
         this.output = output;
@@ -84,7 +87,7 @@ public final class TestHistory {
      */
     void read(NodeId test, LongUnaryOperator toRunTime) {
         if (path.equals(ServiceSystem.TestSpec.OUTPUT)) {
-            PrintedHistory printed = new PrintedHistory(output);
+            PrintedHistory printed = new PrintedHistory(output, cluster::original);
             problem = printed.problem();
             if (problem == null) {
                 check(printed.text(), time -> time, malformed -> printed.source(malformed.line()));
@@ -127,6 +130,7 @@ public final class TestHistory {
             }
             long origin = file.history().origin() - ServiceHost.START_NANOS;
             HistoryFile named = request(null).withKnownNames(file);
+            named.history().replaceOperations(cluster.secrets()::hide);
             simulation.replaceHistory(placed(named.history(), time -> toRunTime.applyAsLong(origin + time)));
             system.levels().forEach(level -> checks.add(request(level).forRun(named)));
             if (checks.isEmpty()) {
@@ -139,7 +143,7 @@ public final class TestHistory {
             }
             problem = null;
         } catch (UnreadableHistoryException malformed) {
-            problem = location.apply(malformed) + ": " + malformed.what();
+            problem = location.apply(malformed) + ": " + cluster.secrets().hide(malformed.what());
         } catch (UsageException unfit) {
             problem = path + ": " + unfit.getMessage() + "\nin a scenario, 'test.model' sets the model";
         }

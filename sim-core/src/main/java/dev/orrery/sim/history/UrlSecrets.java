@@ -1,0 +1,39 @@
+package dev.orrery.sim.history;
+
+import dev.orrery.sim.random.Mix;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** A filter that replaces the query values, path parameters and passwords of URLs by hashes. Different URLs stay different. */
+public final class UrlSecrets {
+    /** The end of a path, and its parameters without the punctuation that a sentence may add. */
+    private static final Pattern QUERY =
+            Pattern.compile("(/[^\\s/?;\"']*+(?=\\?|;[\\w.-]+=)|(?=\\?[\\w.-]+=))([^\\s\"]*[^\\s\"',.:;?)\\]}])");
+
+    private static final Pattern PARAMETER = Pattern.compile("([?;&](?:[\\w.%\\[\\]-]+=(?=[^=&;]))?)([^&;]+)");
+    private static final Pattern PASSWORD = Pattern.compile("(://[^\\s/:@]*:)([^\\s/]+)(?=@)");
+
+    /** A hash, or the name of a variable that stands for its value. */
+    private static final Pattern HIDDEN = Pattern.compile("~[0-9a-f]{12}|\\$\\{[\\w#]+\\}?");
+
+    private UrlSecrets() {}
+
+    /** Filters a key or a message. For example, {@code /feed?token=abc} keeps {@code /feed?token=}. Filtering it again changes nothing. */
+    public static String hide(String text) {
+        String shown = text.indexOf('@') < 0 ? text : hashValues(PASSWORD, text);
+        return shown.indexOf('?') < 0 && shown.indexOf(';') < 0
+                ? shown
+                : QUERY.matcher(shown)
+                        .replaceAll(
+                                url -> Matcher.quoteReplacement(url.group(1) + hashValues(PARAMETER, url.group(2))));
+    }
+
+    /** Returns the hash that stands for a value. It has 47 bits, so that the keys of a long log do not collide. */
+    public static String hash(String value) {
+        return HIDDEN.matcher(value).matches() ? value : "~" + Long.toHexString(Mix.hash(value) >>> 16 | 1L << 47);
+    }
+
+    private static String hashValues(Pattern pairs, String text) {
+        return pairs.matcher(text).replaceAll(pair -> Matcher.quoteReplacement(pair.group(1) + hash(pair.group(2))));
+    }
+}
