@@ -199,8 +199,8 @@ final class SweepCommand extends Subcommand {
         SweepPlan plan =
                 SweepPlan.of(argument.folder(), argument.subject(), seeds).part(shard.part(), shard.of());
         SweepFolder folder = SweepFolder.of(out, plan);
-        folder.check();
         Part state = resume ? folder.resume(plan) : Part.begin(plan);
+        folder.check();
         CommandOutput output = outputOptions.of(json);
         try (Interruption interruption = Interruption.watch()) {
             new SweepOutput(output).begin(argument.subject(), plan);

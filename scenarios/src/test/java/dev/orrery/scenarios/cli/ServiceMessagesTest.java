@@ -26,11 +26,11 @@ final class ServiceMessagesTest extends ServiceRuns {
     }
 
     @Test
-    void failedStartShowsItsCauseInTheTerminalButStoresNoPrivateValue() throws Exception {
+    void failedStartShowsItsCauseWithoutPrivateValues() throws Exception {
         String output = sweep(
                 3,
                 "api: {command: 'cat orders.conf || { echo stopping; echo done; exit 1; }', environment: {QUEUE: orders}, ready: {port: 80}}");
-        assertTrue(output.contains("cat: orders.conf: No such file"), output);
+        assertTrue(output.contains("cat: ${QUEUE}.conf: No such file"), output);
         for (String name : List.of("summary.json", "report.html")) {
             assertFalse(
                     Files.readString(directory.resolve("out/own/sweep/0x0..0x1/" + name))

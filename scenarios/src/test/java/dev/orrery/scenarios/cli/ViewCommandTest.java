@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,23 @@ final class ViewCommandTest {
                                     + " is in use: choose another port, or 0 for any free port\ntry: orrery view"
                                     + " --help\n"),
                     outcome);
+        }
+    }
+
+    /** The port is in use, so the command ends as soon as it has chosen its page. */
+    @Test
+    void outdatedPageThatMayNotBeReplacedIsShownAsItIs() throws IOException {
+        orrery("run", "bugs/raft-vote-without-log-check-shrunk", "--seed", "1", "--out", folder.toString());
+        Path page =
+                Files.writeString(folder.resolve("bugs/raft-vote-without-log-check-shrunk/0x1/report.html"), "mine");
+        Files.setLastModifiedTime(page, FileTime.fromMillis(0));
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String port = Integer.toString(taken.getLocalPort());
+
+            Outcome outcome = orrery("view", page.resolveSibling("").toString(), "--port", port);
+
+            assertTrue(outcome.err().contains("error: port " + port), outcome::toString);
+            assertEquals("mine", Files.readString(page));
         }
     }
 

@@ -83,7 +83,7 @@ final class FirstReleaseFilesTest {
 
     @Test
     void interruptedSweepOfAnotherVersionIsNotResumed() {
-        Outcome resumed = files.runOnce("sweep", "small.yaml", "--seeds", "40", "--out", "cut", "--resume");
+        Outcome resumed = files.run("sweep", "small.yaml", "--seeds", "40", "--out", "cut", "--resume");
         assertEquals(2, resumed.exitCode(), resumed::toString);
         assertTrue(resumed.err().contains("version 0.1.0+gf484743 to "), resumed::toString);
     }

@@ -64,7 +64,7 @@ record ReleasedFiles(Path folder) {
     }
 
     /** Runs a command. Arguments that name one of the files, or a new one, become paths to it. */
-    Outcome runOnce(String... words) {
+    private Outcome runOnce(String... words) {
         List<String> paths = new ArrayList<>();
         for (String word : words) {
             boolean isPath = word.contains("/")

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.sim.history.UrlSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,6 +85,11 @@ final class ConfiguredBalanceTest {
                         .asInt());
     }
 
+    /** Returns the labels of keys that come from a query or a cookie. */
+    private static List<String> labels(String... keys) {
+        return Stream.of(keys).map(UrlSecrets::hash).toList();
+    }
+
     @Test
     void nginxLogIsFilteredByServer() throws IOException {
         String text = "log_format f '$remote_addr|$msec|$request_uri|$cookie_id|$upstream_addr';"
@@ -93,7 +100,7 @@ final class ConfiguredBalanceTest {
                         9,
                         i -> "192.0.2.1|1772532000.000|/|c" + i + "|"
                                 + List.of("a:1", "b:1", "-").get(i % 3)));
-        assertEquals(List.of("c0", "c3", "c6"), report.get("hotKeys").findValuesAsString("key"));
+        assertEquals(labels("c0", "c3", "c6"), report.get("hotKeys").findValuesAsString("key"));
     }
 
     @ParameterizedTest
@@ -174,7 +181,7 @@ final class ConfiguredBalanceTest {
     @ValueSource(strings = {"%d", "/x?user=%d", "https://example.com/?a=1&user=%d", NGINX_LINE})
     void argumentIsTheKeyInEveryKindOfFile(String line) throws IOException {
         JsonNode report = report("upstream u { hash $arg_user; server a; }", lines(3, line::formatted));
-        assertEquals(List.of("0", "1", "2"), report.get("hotKeys").findValuesAsString("key"));
+        assertEquals(labels("0", "1", "2"), report.get("hotKeys").findValuesAsString("key"));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package dev.orrery.sim.trace;
 
 import dev.orrery.sim.history.Operation;
-import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.SelfDescribingMessage;
 import java.util.Objects;
@@ -95,7 +94,7 @@ public final class TraceLine {
             writeFault(fault, out);
         } else if (object instanceof TraceRecorder.Violation violation) {
             text("prop", violation.property(), out);
-            text("msg", UrlSecrets.hide(violation.message()), out);
+            text("msg", violation.message(), out);
             value("nodes", violation.nodes(), out);
         }
     }

@@ -2,6 +2,7 @@ package dev.orrery.sim.trace;
 
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.PrintedLine;
@@ -211,7 +212,7 @@ public final class TraceRecorder implements History.Listener {
     }
 
     private void violation(long at, String property, String message, List<NodeId> nodes, long because) {
-        Violation violation = new Violation(property, message, List.copyOf(nodes));
+        Violation violation = new Violation(property, UrlSecrets.hide(message), List.copyOf(nodes));
         log.append(at, TraceKind.VIOLATION, TraceLog.NO_NODE, TraceLog.NO_NODE, because, 0, violation);
     }
 

@@ -322,7 +322,7 @@ public final class LinearizabilityCheck implements HistoryCheck {
     /** The name of the object, such as {@code key 3}; empty if the history has only one. */
     private static String objectName(Model<?> model, List<Interval> object) {
         Object key = objectOf(model, object);
-        return key == null ? "" : "key " + ControlCharacters.escape(key.toString());
+        return key == null ? "" : "key " + ControlCharacters.escape(UrlSecrets.hide(key.toString()));
     }
 
     /** The key of an undecided search, with the properties that make it hard. */
