@@ -126,7 +126,7 @@ public record BalanceRequest(
         try {
             byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
             KeyCounts keys = KeyCounts.read(KeyReader.wholeLines(new ByteArrayInputStream(bytes), ""));
-            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of());
+            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -168,7 +168,7 @@ public record BalanceRequest(
             warnings.add("--then has fewer nodes than --replicas, so every key loses a replica");
         }
         Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
-        BalanceAnalysis analysis = new BalanceAnalysis(chosen, keys, name.isEmpty(), replication, ranks, progress);
+        BalanceAnalysis analysis = new BalanceAnalysis(chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
         BalanceReport.Origin origin = origin(name, command, traffic, warnings, observed);
         if (simulated == null) {
             return new BalanceReport(analysis, limits, origin, null, observed);

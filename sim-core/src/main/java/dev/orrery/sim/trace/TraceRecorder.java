@@ -2,6 +2,7 @@ package dev.orrery.sim.trace;
 
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.PrintedLine;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Records the events of a run. Each event gets the next id, from 1, and as its cause the id of the event that was being handled; 0 if there
@@ -47,6 +49,11 @@ public final class TraceRecorder implements History.Listener {
     public void recordSteps(BiConsumer<Process, StatePanel> reader) {
         log.hasSteps = true;
         stateReader = reader;
+    }
+
+    /** Sets the function that hides the secrets in keys and messages. By default, it hides the queries of URLs. */
+    public void filter(UnaryOperator<String> filter) {
+        log.filter = filter;
     }
 
     /** Returns whether {@link #recordSteps} was called. */
@@ -205,7 +212,7 @@ public final class TraceRecorder implements History.Listener {
     }
 
     private void violation(long at, String property, String message, List<NodeId> nodes, long because) {
-        Violation violation = new Violation(property, message, List.copyOf(nodes));
+        Violation violation = new Violation(property, UrlSecrets.hide(message), List.copyOf(nodes));
         log.append(at, TraceKind.VIOLATION, TraceLog.NO_NODE, TraceLog.NO_NODE, because, 0, violation);
     }
 

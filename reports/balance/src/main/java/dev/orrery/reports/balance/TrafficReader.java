@@ -35,12 +35,15 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
     private static final List<String> URL_FIELDS = List.of("url", "path", "target", "host-url");
+    private static final Pattern PRIVATE_FIELD =
+            Pattern.compile("(?i)\\barg|query|param|urlp|cook|auth|token|session|(hdr\\(|http_)(?!host)");
 
     /**
      * The keys of a file, with what was detected and with the reasons why the real servers may get other requests.
      *
      * @param doubts the warnings with which no threshold can pass
      * @param confirmsPlacement whether the file shows that the requests went to the predicted servers
+     * @param hasPrivateKeys whether a key can be a secret by itself, because it comes from a query, a cookie or a header
      */
     public record Traffic(
             KeyCounts keys,
@@ -49,7 +52,8 @@ public final class TrafficReader {
             List<String> doubts,
             double malformedFraction,
             boolean confirmsPlacement,
-            Map<String, Long> served) {}
+            Map<String, Long> served,
+            boolean hasPrivateKeys) {}
 
     private final ChosenPlacement chosen;
     private final NodeGroup group;
@@ -131,7 +135,8 @@ public final class TrafficReader {
                 doubts,
                 openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
-                filter.served);
+                filter.served,
+                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find());
     }
 
     /** Returns whether the log had requests, but only for other servers. */

@@ -38,7 +38,7 @@ final class RunSummary {
     static String heading(Subject subject, String seeds, StatusSymbols symbols) {
         Scenario scenario = subject.scenario();
         // The check of the inputs lists what is not simulated.
-        List<String> overrides = subject.overrides().arguments().stream()
+        List<String> overrides = subject.overrides().shown().stream()
                 .filter(value -> !value.startsWith("not-simulated=["))
                 .toList();
         List<String> profiles = Profile.namedIn(subject.text());
