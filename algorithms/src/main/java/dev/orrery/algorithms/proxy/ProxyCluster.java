@@ -2,10 +2,7 @@ package dev.orrery.algorithms.proxy;
 
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.ProcessFactory;
-import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Fact;
-import dev.orrery.sim.check.RecordedFacts;
-import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
@@ -17,7 +14,6 @@ import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Options;
-import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -72,28 +68,8 @@ final class ProxyCluster implements Cluster, ClusterHooks {
     }
 
     @Override
-    public StallReason stallReason() {
-        return (from, to) -> RecordedFacts.sentences(
-                Stream.of(true, false).flatMap(isConnected -> waitsInVain(from, to, isConnected)));
-    }
-
-    @Override
     public List<Fact> facts() {
         return pool.exclusions.facts();
-    }
-
-    /** Describes the servers that the proxy kept trying although they could not respond, if there were any. */
-    private Stream<String> waitsInVain(long from, long to, boolean isConnected) {
-        List<String> silent = pool.all.stream()
-                .filter(server -> traffic.keptTrying(server, from, to, isConnected))
-                .map(NodeId::name)
-                .toList();
-        long timeout = isConnected ? options.get(ProxyOptions.TIMEOUT) : ProxyOptions.connectTimeout(options);
-        return silent.isEmpty()
-                ? Stream.empty()
-                : Stream.of("the proxy kept sending requests to " + Counted.some(silent)
-                        + ", and gives up on each only after its '" + (isConnected ? "timeout" : "connect-timeout")
-                        + "' of " + Durations.brief(timeout));
     }
 
     @Override

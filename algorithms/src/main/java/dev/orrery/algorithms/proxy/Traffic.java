@@ -3,7 +3,6 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
-import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.exhibit.BackendLoad;
 import dev.orrery.sim.exhibit.Exhibit;
 import dev.orrery.sim.node.Host;
@@ -12,7 +11,6 @@ import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -33,23 +31,15 @@ final class Traffic implements Observer {
         /** Whether the handshake succeeded. Otherwise, the backend never sees the request. */
         final boolean isConnected;
 
-        /** Whether the backend was running and reachable when the attempt started. */
-        private final boolean couldServe;
-
         private final long sentAt = now();
         private long nanos;
         private boolean hasFailed;
         private boolean isUnfinished;
         private Lookup lookup = Lookup.NONE;
 
-        private Entry(int index, boolean isConnected, boolean couldServe) {
+        private Entry(int index, boolean isConnected) {
             this.index = index;
             this.isConnected = isConnected;
-            this.couldServe = couldServe;
-        }
-
-        private boolean isStuck() {
-            return !couldServe && nanos >= Outages.MIN_NANOS;
         }
 
         void end(Lookup result) {
@@ -92,12 +82,8 @@ final class Traffic implements Observer {
                         backend.self(), () -> backend.random().next());
     }
 
-    private boolean canServe(NodeId proxy, NodeId backend) {
-        return canConnect(proxy, backend) && (simulation == null || !simulation.isPaused(backend));
-    }
-
     Entry begin(NodeId proxy, NodeId backend) {
-        Entry entry = new Entry(attempts(backend), canConnect(proxy, backend), canServe(proxy, backend));
+        Entry entry = new Entry(attempts(backend), canConnect(proxy, backend));
         to(backend).add(entry);
         return entry;
     }
@@ -139,18 +125,6 @@ final class Traffic implements Observer {
                         .map(entry -> entry.nanos)
                         .min(Long::compare)
                         .orElse(null));
-    }
-
-    /** Returns whether proxies kept sending requests to a backend that could not respond, and waited for them, for most of a period. */
-    boolean keptTrying(NodeId backend, long from, long to, boolean isConnected) {
-        List<Entry> all = to(backend);
-        LongSummaryStatistics times =
-                all.subList(Bisection.first(all.size(), index -> all.get(index).sentAt >= from), all.size()).stream()
-                        .takeWhile(entry -> entry.sentAt <= to)
-                        .filter(entry -> entry.isStuck() && entry.isConnected == isConnected)
-                        .mapToLong(entry -> entry.sentAt)
-                        .summaryStatistics();
-        return times.getCount() > 1 && 2 * (times.getMax() - times.getMin()) > to - from;
     }
 
     private static long count(List<Entry> attempts, Lookup lookup) {

@@ -33,7 +33,7 @@
  * <h2>Membership changes</h2>
  *
  * <p>The faults {@code add-node}, {@code remove-node} and {@code replace-node} model an administrator who retries a request until it is
- * committed. The run summary lists rejected requests and the reasons.
+ * committed. The result lists rejected requests and the reasons.
  *
  * <ul>
  *   <li><b>Remove the last server.</b> Always rejected, with the event {@code change-refused}.

@@ -104,6 +104,7 @@ final class VerdictSection {
             page.note("result.json lists all " + Format.count(warnings.size(), "warning") + ".");
         }
 
+        RunWording.unrecovered(result).ifPresent(words -> page.paragraph("Unrecovered: " + words + "."));
         if (!result.capacity().remark().isEmpty()) {
             page.paragraph("Load: " + result.capacity().remark() + ".");
         }

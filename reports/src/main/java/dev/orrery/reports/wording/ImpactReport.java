@@ -77,6 +77,13 @@ public final class ImpactReport {
                 .columnIfAny(
                         "answered",
                         row -> MetricKind.ANSWERED.of(row.requests()).map(MetricKind.Unit.PERCENT::rounded));
+        if (isDetailed) {
+            table.columnIfAny(
+                    "slow",
+                    row -> Optional.ofNullable(row.period())
+                            .filter(period -> period.slow() > 0)
+                            .map(period -> Format.count(period.slow())));
+        }
         // Standbys of a leader election are meant to wait, and a job sends nothing between its periods.
         if (result.lock() == null) {
             if (impact.periods().size() == 1) {

@@ -55,7 +55,8 @@ public final class RunWording {
                 .map(Outage::length)
                 .max(Long::compare)
                 .map(longest -> result.thresholds().stream()
-                        .filter(limit -> limit.name().equals(MetricKind.UNAVAILABLE.word()))
+                        .filter(limit -> limit.name().equals(MetricKind.UNAVAILABLE.word())
+                                && limit.verdict() != Verdict.INCONCLUSIVE)
                         .map(result.details()::measured)
                         .findFirst()
                         .orElse(result.impact().outage(longest)));

@@ -78,7 +78,8 @@ public record Sample(
         MeasuredRequests writes = requests.only(request -> !request.name().equals("read"));
         MetricValues metrics = run.measured().metrics(notes);
         double total = run.broken() == null ? value(metrics, Metric.of(MetricKind.UNAVAILABLE)) : Double.NaN;
-        double outage = Math.max(total, writes.noticeableOutages().isEmpty() ? 0 : (double) writes.longestOutage());
+        double outage =
+                Math.max(total, (double) writes.longestNoticeableOutage().nanos());
         boolean lacksWrites = (run.writesLost().isPresent()
                         || result.checks().stream().anyMatch(check -> DURABILITY.contains(check.name())))
                 && writes.ledger().sent().stream().noneMatch(Request::succeeded);

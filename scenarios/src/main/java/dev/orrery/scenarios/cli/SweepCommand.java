@@ -56,7 +56,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs a scenario with many seeds, and groups the failures.",
             "",
-            "Failures are grouped by signature, with the smallest seed and the shortest run of each group. The"
+            "Failures are grouped by signature, and a few seeds of each group get a run directory. The"
                     + " summary also reports whether the goals were reached, and -v estimates what is left to find.",
             "",
             "The same seeds always give the same summary, regardless of the number of threads and of any"

@@ -168,7 +168,8 @@ public record BalanceRequest(
             warnings.add("--then has fewer nodes than --replicas, so every key loses a replica");
         }
         Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
-        BalanceAnalysis analysis = new BalanceAnalysis(chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
+        BalanceAnalysis analysis = new BalanceAnalysis(
+                chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
         BalanceReport.Origin origin = origin(name, command, traffic, warnings, observed);
         if (simulated == null) {
             return new BalanceReport(analysis, limits, origin, null, observed);

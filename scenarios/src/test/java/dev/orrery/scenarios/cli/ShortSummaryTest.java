@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -137,6 +138,24 @@ final class ShortSummaryTest {
         assertEquals(
                 elected - 2_000_000_000L,
                 result().at("/impact/periods/1/successions/leader/nanos").asLong());
+    }
+
+    @Test
+    void newLeaderCountsUnderTheFaultThatHitItsPredecessor() throws IOException {
+        List<String> lines =
+                orrery("run", RAFT + "faults: [{partition: {target: leader}, at: 2s}, {kill: n1, at: 2100ms}]");
+        assertEquals(
+                List.of(false, true),
+                Stream.of("2s..2.1s", "2.1s..end")
+                        .map(row -> cell(lines, row, "new leader after").equals("-"))
+                        .toList());
+    }
+
+    @Test
+    void outageWhoseLimitIsInconclusiveHasAVerdict() throws IOException {
+        List<String> lines = orrery(
+                "run", RAFT + "faults: [{kill: [n1, n2, n3], at: 2s}]\nthresholds: {unavailable: '< 10s'}", "--quiet");
+        assertTrue(lines.get(0).startsWith("INCONCLUSIVE"), lines::toString);
     }
 
     @Test

@@ -76,7 +76,9 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
                         .map(warning -> List.of(warning.key(), warning.fired(), warning.isMinor()))
                         .toList(),
                 result.breakdown(),
-                result.details().overlaps(),
+                result.details().overlaps().stream()
+                        .map(overlap -> overlap.description().split(";", -1)[0])
+                        .toList(),
                 result.impact().facts().stream()
                         .filter(fact -> !fact.what().contains("leader"))
                         .toList(),

@@ -24,7 +24,9 @@ public record RecordedFacts(Spans<Fact> facts, StallReason further) {
 
     /** Returns the reason and the facts of a period in virtual nanoseconds as sentences; null if there are none. */
     public @Nullable String between(long from, long to) {
-        return sentences(Stream.concat(Stream.ofNullable(further.between(from, to)), texts(from, to)));
+        return Stream.concat(Stream.ofNullable(further.between(from, to)), texts(from, to))
+                .reduce((text, next) -> text + ". " + Character.toUpperCase(next.charAt(0)) + next.substring(1))
+                .orElse(null);
     }
 
     /** Returns the reason with each fact on a further line. Failures are grouped by their first line, and facts differ between runs. */
@@ -40,11 +42,5 @@ public record RecordedFacts(Spans<Fact> facts, StallReason further) {
                 all.stream().limit(MAX_FACTS).map(Fact::text),
                 Stream.of("there were " + Counted.of(all.size() - MAX_FACTS, "more change"))
                         .filter(more -> all.size() > MAX_FACTS));
-    }
-
-    /** Joins clauses as sentences, of which the first stays as it is; null if there are none. */
-    public static @Nullable String sentences(Stream<String> clauses) {
-        return clauses.reduce((text, next) -> text + ". " + Character.toUpperCase(next.charAt(0)) + next.substring(1))
-                .orElse(null);
     }
 }

@@ -3,6 +3,7 @@ package dev.orrery.reports.text;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Lays out text for people: aligned fields, tables, and lines of a maximum width. */
 public final class TextLayout {
@@ -76,12 +77,15 @@ public final class TextLayout {
     public static List<String> table(List<String> heading, List<List<String>> body, int left) {
         List<List<String>> rows = new ArrayList<>(List.of(heading));
         rows.addAll(body);
+        int[] widths = IntStream.range(0, heading.size())
+                .map(column -> width(rows, column))
+                .toArray();
         List<String> lines = new ArrayList<>();
         for (List<String> row : rows) {
             StringBuilder line = new StringBuilder(" ");
             for (int column = 0; column < row.size(); column++) {
                 String cell = row.get(column);
-                String space = " ".repeat(width(rows, column) - cell.length());
+                String space = " ".repeat(widths[column] - cell.length());
                 line.append(' ')
                         .append(column < left ? cell + space : space + cell)
                         .append(' ');

@@ -8,7 +8,7 @@ import java.util.List;
  * @param from the start time in virtual nanoseconds
  * @param to the end time in virtual nanoseconds
  * @param scope the affected clients, such as {@code clients in zone a}, or the affected share of the requests; empty if no operation succeeded at all
- * @param faults the faults that were active when the outage started, by their ids in the plan
+ * @param faults the faults that were active when the outage started, by their ids in the plan. For a partial outage, the faults of its period
  * @param reason the system's explanation, such as {@code no leader since 10s}; empty if it has none
  * @param end the last event before the first response that may have ended the outage, such as {@code 2ms after n2 became leader}; empty if
  *     there was none, {@code with the run} if no response arrived

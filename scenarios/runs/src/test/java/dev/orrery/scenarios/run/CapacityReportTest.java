@@ -39,9 +39,9 @@ class CapacityReportTest {
     }
 
     @Test
-    void resultWithoutCpuSaysThatLoadCostsNothing() {
+    void resultWithoutCpuHasNoLoad() {
         CapacityFigures capacity = run(HOT_KEY.formatted(1000)).capacity();
-        assertEquals("without 'cpu' in the scenario, a busy server is as fast as an idle one", capacity.remark());
+
         assertEquals(List.of(), capacity.servers());
     }
 

@@ -106,9 +106,9 @@ final class OutageReasonsTest {
     @ParameterizedTest
     @MethodSource("systems")
     @Tag("long")
-    void eachOutageSaysWhereItsRequestsWaited(String system) {
+    void eachOutageHasTheRequestsThatWaited(String system) {
         List<Outage> outages = outages(system);
         assertFalse(outages.isEmpty());
-        outages.forEach(outage -> assertTrue(outage.reason().contains("equests waited"), outage::toString));
+        outages.forEach(outage -> assertFalse(outage.operations().isEmpty(), outage::toString));
     }
 }

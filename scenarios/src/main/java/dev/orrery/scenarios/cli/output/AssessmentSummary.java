@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Scenario;
@@ -60,7 +61,8 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
                         .add(finding.mode().name());
             }
         }
-        List<String> lines = new ArrayList<>(TextLayout.table(AssessmentText.COLUMNS, rows, 2));
+        List<String> lines =
+                new ArrayList<>(RunSummary.table(new Table("modes", "Failure modes", AssessmentText.COLUMNS, rows), 2));
         lines.add("");
         if (!harmless.isEmpty()) {
             lines.add(TextLayout.field(

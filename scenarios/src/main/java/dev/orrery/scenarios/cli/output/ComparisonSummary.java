@@ -36,13 +36,17 @@ public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
     /** Returns the table of variants, and the variant to choose. */
     public List<String> results() {
         Table table = comparison.table();
-        List<String> lines = new ArrayList<>(TextLayout.table(table.columns(), table.rows(), 2));
+        List<String> rows = TextLayout.table(table.columns(), table.rows(), 2);
         List<String> results = comparison.resultColumn(this::styled);
-        for (int row = 0; row < lines.size(); row++) {
-            lines.set(
-                    row,
-                    lines.get(row) + "  "
-                            + (row == 0 ? "(" + table.title().toLowerCase(Locale.ROOT) + ")" : results.get(row - 1)));
+        List<String> lines = new ArrayList<>();
+        lines.add(rows.get(0) + "  (" + table.title().toLowerCase(Locale.ROOT) + ")");
+        for (int row = 1; row < rows.size(); row++) {
+            String result = results.get(row - 1);
+            boolean fits = TextLayout.fit(rows.get(row) + "  " + result, RunSummary.WIDTH)
+                            .size()
+                    == 1;
+            lines.add(rows.get(row) + "  "
+                    + (fits ? result : result.replaceFirst(": ", ":\n" + TextLayout.INDENT.repeat(3))));
         }
         comparison.notes().forEach(note -> lines.add(TextLayout.field("note", note)));
         lines.addAll(symbols.warnings(comparison.warnings()));

@@ -5,6 +5,7 @@ import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Goal;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.Leadership;
 import dev.orrery.sim.exhibit.LoadBalance;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The lines below a run's table, with the metrics of a ring, a leader election or a scheduled job, and the goals. */
+/** The lines below a run's table, with the metrics of a ring, a leader election or a scheduled job, overlapping roles and the goals. */
 final class MetricSummary {
     private static final long ALWAYS = Long.MAX_VALUE;
 
@@ -34,6 +35,14 @@ final class MetricSummary {
         }
         if (balance != null && !balance.changes().isEmpty()) {
             lines.add(TextLayout.field("moved", moved(balance)));
+        }
+        boolean missesOverlapLimit = result.thresholds().stream()
+                .anyMatch(
+                        limit -> limit.verdict() == Verdict.FAIL && limit.name().startsWith("several-"));
+        if (verbose || missesOverlapLimit) {
+            result.details()
+                    .overlaps()
+                    .forEach(overlap -> lines.add(TextLayout.field(overlap.label(), overlap.description())));
         }
         if (result.goals().stream().anyMatch(goal -> verbose || goal.seen() == 0)) {
             lines.add(TextLayout.field(

@@ -129,7 +129,7 @@ final class RunDetailSummary {
                 Stream.concat(
                         kinds.entrySet().stream().map(kind -> Format.count(kind.getValue()) + " " + kind.getKey()),
                         Stream.of(Format.count(idle) + " without effect").filter(words -> idle > 0)));
-        result.details().overlaps().forEach(overlap -> add(overlap.label(), overlap.description()));
+
         TextLayout.addField(lines, "not fired", plan.skipped());
         TextLayout.addField(lines, "held back", plan.heldBack());
     }

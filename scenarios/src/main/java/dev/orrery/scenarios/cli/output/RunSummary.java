@@ -6,7 +6,6 @@ import dev.orrery.reports.text.TextLayout;
 import dev.orrery.reports.wording.ImpactReport;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.Profile;
-import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
@@ -61,13 +60,13 @@ final class RunSummary {
     /** Returns the paragraphs between the heading and the verdict. */
     static List<List<String>> body(Scenario scenario, RunResult result, StatusSymbols symbols, boolean verbose) {
         List<String> checks = new ArrayList<>(CheckSummary.lines(scenario, result, symbols, verbose));
-        Optional<CheckVerdict> violation = result.checks().stream()
+        Optional<Long> violation = result.checks().stream()
                 .filter(check -> check.verdict() == Verdict.FAIL)
-                .findFirst();
+                .map(check -> Objects.requireNonNullElse(check.at(), Long.MAX_VALUE))
+                .max(Long::compare);
         List<List<String>> paragraphs = new ArrayList<>();
         if (violation.isPresent()) {
-            checks.addAll(faults(
-                    result.plan(), Objects.requireNonNullElse(violation.get().at(), Long.MAX_VALUE)));
+            checks.addAll(faults(result.plan(), violation.get()));
             paragraphs.add(checks);
         }
         if (violation.isEmpty() || verbose) {

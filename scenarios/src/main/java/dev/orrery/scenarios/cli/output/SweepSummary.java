@@ -28,17 +28,16 @@ public final class SweepSummary {
     private static final int MAX_SHOWN = 10;
 
     private final Summary summary;
-    private final boolean verbose;
+
     private final List<String> lines = new ArrayList<>();
 
-    private SweepSummary(Summary summary, boolean verbose) {
-        this.verbose = verbose;
+    private SweepSummary(Summary summary) {
         this.summary = summary;
     }
 
     /** Returns the lines before the verdict. */
     public static List<String> body(Summary summary, StatusSymbols symbols, boolean verbose) {
-        SweepSummary text = new SweepSummary(summary, verbose);
+        SweepSummary text = new SweepSummary(summary);
         text.addGroups(summary.failures(), symbols.fail());
         text.addGroups(summary.doubts(), symbols.unknown());
         text.addThresholds(symbols);
@@ -187,7 +186,7 @@ public final class SweepSummary {
                         .collect(Collectors.joining(", ")));
         List<FaultTable.Row> pairs =
                 rows.stream().filter(row -> row.isPair() && row.failed() > 0).toList();
-        if (verbose && !pairs.isEmpty()) {
+        if (!pairs.isEmpty()) {
             addField(
                     "fault pairs",
                     pairs.stream()

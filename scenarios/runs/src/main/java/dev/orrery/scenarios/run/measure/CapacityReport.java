@@ -14,7 +14,6 @@ import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.time.Durations;
-import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -25,11 +24,6 @@ import java.util.function.IntToLongFunction;
 
 /** The load of the servers of a finished run, as figures and charts. */
 public final class CapacityReport {
-    /** The number of clients, and of operations a second, from which a reader expects that load has an effect. */
-    private static final int MANY_CLIENTS = 100;
-
-    private static final long HIGH_RATE = 1000;
-    private static final long SECOND = 1_000_000_000;
 
     private static final int CHARTED_SERVERS = 24;
     private static final int CHARTED_QUEUES = 5;
@@ -78,7 +72,7 @@ public final class CapacityReport {
 
     public CapacityFigures figures(RequestLedger ledger) {
         return new CapacityFigures(
-                remark(),
+                overloads.inRun(),
                 warmUpRemark(ledger),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),
@@ -112,21 +106,6 @@ public final class CapacityReport {
                         && key.getValue() * keys.size() >= HOT_TIMES * operations)
                 .map(key -> new HotKey(key.getKey(), Overloads.percent(key.getValue(), operations)))
                 .toList();
-    }
-
-    private String remark() {
-        if (servers.isEmpty()) {
-            return isAboutLoad(scenario.workload().load())
-                    ? "without 'cpu' in the scenario, a busy server is as fast as an idle one"
-                    : "";
-        }
-        return overloads.inRun();
-    }
-
-    private static boolean isAboutLoad(Load load) {
-        return load.clients() >= MANY_CLIENTS
-                || (load instanceof Load.Open open
-                        && open.stages().stream().anyMatch(stage -> stage.rate().gap() <= SECOND / HIGH_RATE));
     }
 
     /** Returns notices about settings of the CPU that had no effect. */

@@ -63,6 +63,7 @@ public final class FaultImpact {
     private final String f;
 
     private final long slowFrom;
+    private @Nullable Boolean hasCaches;
     private final Set<Long> openOutages = new TreeSet<>();
 
     /** A stretch with what its clients saw. The time without a fault joins several stretches. */
@@ -227,7 +228,7 @@ public final class FaultImpact {
                 parts(row, outage, ledger),
                 row.zoneOutages(),
                 faults.isEmpty() ? Map.of() : successions(row),
-                isDetailed ? hitRate(row) : null,
+                isDetailed && hasCaches() ? hitRate(row) : null,
                 isDetailed ? harm(row, harmed) : null);
     }
 
@@ -313,7 +314,7 @@ public final class FaultImpact {
         return facts.stream().sorted(Comparator.comparingLong(Fact::from)).toList();
     }
 
-    /** Returns the time from a row's start until the next term of each role whose term ended in that row. */
+    /** Returns the time from a row's start until the next term of each role whose former term belongs to that row. */
     private Map<String, Measured> successions(Row row) {
         long from = row.stretch().from();
         Map<String, Measured> times = new LinkedHashMap<>();
@@ -321,7 +322,7 @@ public final class FaultImpact {
             played.roles()
                     .terms()
                     .succession(role, from)
-                    .filter(term -> term.at() < row.stretch().until() && (!role.equals(HOLDER) || wasHit(term, row)))
+                    .filter(term -> belongsTo(row, term, role))
                     .map(Succession::successorFrom)
                     .ifPresent(next -> times.put(
                             role, new Measured(Math.min(next, played.endedAt()) - from, next > played.endedAt())));
@@ -329,13 +330,26 @@ public final class FaultImpact {
         return times;
     }
 
-    /** A lock changes hands all the time, so only a holder that a new fault hit counts. */
-    private static boolean wasHit(Succession term, Row row) {
-        return term.termFrom() <= row.stretch().from()
-                && row.stretch().active().stream()
-                        .filter(fault -> fault.at() == row.stretch().from())
-                        .flatMap(fault -> fault.nodes().stream())
-                        .anyMatch(node -> node.name().equals(term.node()));
+    /**
+     * The end of a term belongs to the row that started with the last fault to hit its node, or else to the row in which it came. A lock
+     * changes hands all the time, so its holder must have been hit.
+     */
+    private boolean belongsTo(Row row, Succession term, String role) {
+        return metrics.faultsAt(term.at()).stream()
+                .filter(fault -> fault.at() >= term.termFrom())
+                .filter(fault ->
+                        fault.nodes().stream().anyMatch(node -> node.name().equals(term.node())))
+                .map(ExecutedFault::at)
+                .max(Long::compare)
+                .map(hitAt -> hitAt == row.stretch().from())
+                .orElse(!role.equals(HOLDER) && term.at() < row.stretch().until());
+    }
+
+    private boolean hasCaches() {
+        if (hasCaches == null) {
+            hasCaches = Lookups.between(played, 0, Long.MAX_VALUE).hitRate().isPresent();
+        }
+        return hasCaches;
     }
 
     private @Nullable String hitRate(Row row) {

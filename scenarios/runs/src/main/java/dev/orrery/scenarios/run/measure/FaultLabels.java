@@ -113,7 +113,7 @@ final class FaultLabels {
         } else if (stated instanceof Partition cut
                 && cut.shape() != Shape.ISOLATE
                 && cut.groups().size() != 1
-                && !target.selects()) {
+                && (cut.shape() == Shape.BRIDGE || !target.selects())) {
             return Stream.of("(" + cut.shape().name().toLowerCase(Locale.ROOT).replace('_', '-') + ")");
         }
         List<NodeId> hit = new ArrayList<>(fault.nodes());

@@ -1,13 +1,10 @@
 package dev.orrery.scenarios.run.observe;
 
 import dev.orrery.scenarios.MetricKind;
-import dev.orrery.scenarios.result.RunDetails;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.explain.OperationText;
-import dev.orrery.sim.fault.ExecutedFault;
-import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Roles;
 import dev.orrery.sim.time.Durations;
@@ -16,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The times at which several nodes had a role that only one of them should have: one did not know that it was replaced. */
 public final class RoleOverlap implements Observer {
@@ -34,32 +30,6 @@ public final class RoleOverlap implements Observer {
 
     /** A period, in virtual nanoseconds, in which at least two of these nodes had the role at every moment. */
     public record Overlap(long from, long to, Set<NodeId> nodes, String role) {
-
-        /** Describes the overlap. If a check has shown that the leaders' terms differ, it is harmless. */
-        public RunDetails.Overlap detail(boolean termsDiffer, List<ExecutedFault> faults) {
-            String reassurance = termsDiffer && Roles.LEADERS.contains(role)
-                    ? "this is safe for writes, because a stale leader has an older term and cannot commit"
-                    : null;
-            String pauses = nodes.stream()
-                    .filter(node -> paused(node, faults) > 0)
-                    .map(node -> "; " + node + " was paused for " + Durations.brief(paused(node, faults)) + " of it")
-                    .collect(Collectors.joining());
-            return new RunDetails.Overlap(role, describe() + pauses, reassurance);
-        }
-
-        /** A paused node cannot step down, so this part of the overlap is no defect of its own. */
-        private long paused(NodeId node, List<ExecutedFault> faults) {
-            long paused = 0;
-            long counted = from;
-            for (ExecutedFault fault : faults) {
-                if (fault.planned().fault().action() instanceof ProcessFault.Pause
-                        && fault.nodes().contains(node)) {
-                    paused += Math.max(0, within(Math.max(counted, fault.at()), fault.activeUntil()));
-                    counted = Math.max(counted, fault.activeUntil());
-                }
-            }
-            return paused;
-        }
 
         /** Returns whether a threshold on overlaps of this role was missed. */
         public boolean misses(List<RunResult.Threshold> thresholds) {
