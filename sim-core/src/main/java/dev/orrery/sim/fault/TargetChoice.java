@@ -36,13 +36,17 @@ final class TargetChoice {
     List<NodeId> choose(Target target, Predicate<NodeId> suitable, @Nullable NodeId reporter, long key) {
         List<NodeId> selected = selected(target, reporter);
         List<NodeId> able = selected.stream().filter(suitable).toList();
-        boolean meansTheLeader =
-                target.mode() == Target.Mode.ONE && Roles.LEADERS.contains(String.valueOf(target.role()));
-        return lowest(meansTheLeader ? latest(able) : able, count(target, selected.size()), key);
+        boolean isExclusive = Roles.LEADERS.contains(String.valueOf(target.role()))
+                || ("holder".equals(target.role())
+                        && able.stream().allMatch(node -> simulation.role(node).equals("holder")));
+        return lowest(
+                target.mode() == Target.Mode.ONE && isExclusive ? latest(able) : able,
+                count(target, selected.size()),
+                key);
     }
 
     /**
-     * Returns the leaders that took their role last, because a paused or isolated leader keeps reporting its role after it was deposed.
+     * Returns the leaders or lock holders that took their role last, because a paused or isolated leader keeps reporting its role after it was deposed.
      * If the system has several groups of replicas, a leader is only compared with the leaders that belong to all of its groups.
      */
     private List<NodeId> latest(List<NodeId> leaders) {
