@@ -106,6 +106,7 @@ final class ShortSummaryTest {
                 "pause: {target: leader}                     | pause n2 (leader)",
                 "partition: {shape: halves}                  | partition (halves)",
                 "partition: {target: n1, direction: to}      | partition to n1",
+                "partition: {between: [n1, [c1, n3]]}      | partition between n1 and c1, n3",
                 "loss: {percent: 10%}                        | loss between all servers"
             })
     void rowHasTheFaultAsItWasWritten(String fault, String label) throws IOException {
@@ -180,6 +181,30 @@ final class ShortSummaryTest {
     void requestsThatACrashEndsCountUnderIt() throws IOException {
         List<String> lines = orrery("run", POOL + "faults: [{kill: n2, at: 3s}]");
         assertEquals("100%", cell(lines, "no fault", "answered"));
+    }
+
+    @Test
+    void requestsThatTimeOutStayInTheRowOfTheirFault() throws IOException {
+        List<String> lines =
+                orrery("run", POOL + "faults: [{pause: n1, at: 1s}, {slow: {target: n2, factor: 2}, at: 3s}]");
+        assertEquals(200, Integer.parseInt(cell(lines, "1s..3s", "requests")), 10);
+    }
+
+    @Test
+    void eachPauseHitsTheLatestHolder() throws IOException {
+        orrery("run", """
+                system: {name: redlock, servers: 3, options: {ttl: 1s}}
+                duration: 6s
+                workload: {name: critical-section, clients: 4, rate: 5/s, options: {length: 200ms}}
+                faults: [{pause: {target: holder}, when: {event: lock-acquired, times: 3}, for: 3s}]
+                """);
+        assertEquals(
+                3,
+                result().get("plan")
+                        .valueStream()
+                        .map(fault -> fault.get("nodes"))
+                        .distinct()
+                        .count());
     }
 
     @Test

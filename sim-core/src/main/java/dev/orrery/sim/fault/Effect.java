@@ -93,7 +93,7 @@ interface Effect {
             if (sent == 0) {
                 return "no message was sent over its links during the fault"
                         + (condition instanceof LinkCondition.Cut
-                                ? "; it affects only the clients that you list, as in between: [n1, [c1, c2]] or [test, db]"
+                                ? "; a client or a test keeps its links unless you list it, as in between: [n1, [c1, c2]]"
                                 : "; it affects clients only with peers: all");
             }
             return condition instanceof LinkCondition.Cut cut && cut.block() == Block.DELIVER_AND_TIME_OUT

@@ -207,7 +207,7 @@ final class ImpactCasesTest {
                 faults: [{partition: {between: [c1, [n1, n2, n3]]}, at: 5s, for: 10s}, {pause: all, at: 9s, for: 1500ms}]
                 """);
 
-        assertEquals(8.5, harm(result, 2).first() / 1e9, 0.05);
+        assertEquals(9, harm(result, 2).first() / 1e9, 0.05);
     }
 
     @Test

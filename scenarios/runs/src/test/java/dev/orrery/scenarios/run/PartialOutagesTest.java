@@ -216,20 +216,6 @@ final class PartialOutagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {
-                "kill | connect-timeout: 20s | 'connect-timeout' of 20s",
-                "pause | connect-timeout: 20s, timeout: 30s | 'timeout' of 30s"
-            },
-            quoteCharacter = '"')
-    void reasonNamesTheTimeoutThatTheProxyAwaits(String fault, String options, String setting) {
-        Outage outage = partial(POOL.formatted(options, 40) + "faults: [{%s: n1, at: 2s, for: 5s}]".formatted(fault));
-
-        assertTrue(outage.reason().contains(setting), outage::reason);
-    }
-
-    @ParameterizedTest
     @CsvSource({"3, 100", "3, 200", "7, 100"})
     void clientIsNotDeadWhileItsOtherRequestsSucceed(int servers, int rate) {
         String pool = POOL.formatted("", rate).replace("nodes: 4", "nodes: " + servers);

@@ -79,13 +79,21 @@ final class CheckSummary {
         for (Verdict verdict : List.of(Verdict.FAIL, Verdict.INCONCLUSIVE, Verdict.PASS)) {
             checks.stream()
                     .filter(check -> check.verdict() == verdict)
-                    .forEach(check -> lines.addAll(
-                            lines(check, TextLayout.padded(check.name(), width), RunWording.place(check), symbols)));
+                    .forEach(check -> add(check, TextLayout.padded(check.name(), width)));
             result.thresholds().stream()
                     .filter(threshold -> threshold.verdict() == verdict)
                     .forEach(threshold ->
                             lines.add(INDENT + symbols.of(verdict) + " " + TextLayout.padded(threshold.name(), width)
                                     + "  " + RunWording.measured(result, threshold)));
+        }
+    }
+
+    private void add(CheckVerdict check, String name) {
+        // Such a check has examined the run, but only counts its violations.
+        if (check.verdict() == Verdict.PASS && result.details().notGuaranteed().containsKey(check.name())) {
+            lines.add(INDENT + symbols.notExercised() + " " + name + "  " + check.notExercised());
+        } else {
+            lines.addAll(lines(check, name, RunWording.place(check), symbols));
         }
     }
 

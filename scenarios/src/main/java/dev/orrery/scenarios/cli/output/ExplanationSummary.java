@@ -168,7 +168,7 @@ public final class ExplanationSummary {
                         .filter(MetricKind::isBalance)
                         .isPresent()) {
             addHeading("Most loaded servers");
-            lines.add(INDENT + "max/mean " + MetricSummary.peaks(balance));
+            lines.add(INDENT + "max/mean " + MetricSummary.peaks(balance, /* withRequests= */ true));
         } else if (!slow.operations().isEmpty() || slow.outage() != null) {
             addSlow(slow);
         }

@@ -30,8 +30,12 @@ final class MetricSummary {
             lines.add(TextLayout.field("election", election(leaders, verbose)));
         }
         LoadBalance balance = result.balance();
-        if (balance != null && !peaks(balance).isEmpty()) {
-            lines.add(TextLayout.field("balance", "max/mean " + peaks(balance)));
+        // One ratio for the whole run says little about the requests if servers failed.
+        String peaks = balance == null
+                ? ""
+                : peaks(balance, verbose || result.plan().effective().isEmpty());
+        if (!peaks.isEmpty()) {
+            lines.add(TextLayout.field("balance", "max/mean " + peaks));
         }
         if (balance != null && !balance.changes().isEmpty()) {
             lines.add(TextLayout.field("moved", moved(balance)));
@@ -69,10 +73,11 @@ final class MetricSummary {
     }
 
     /** Lists the most loaded server for each kind of load. */
-    static String peaks(LoadBalance balance) {
+    static String peaks(LoadBalance balance, boolean withRequests) {
         List<String> peaks = new ArrayList<>();
         for (LoadBalance.Load load : LoadBalance.Load.values()) {
             balance.peak(load)
+                    .filter(peak -> withRequests || load != LoadBalance.Load.REQUESTS)
                     .ifPresent(peak -> peaks.add(
                             balance.label(load) + (load == LoadBalance.Load.REQUESTS ? " while running " : " ")
                                     + peak.ratio() + "x (" + peak.server() + ")"));

@@ -9,9 +9,9 @@ import dev.orrery.sim.fault.LinkFault;
 import dev.orrery.sim.fault.Links;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.NetworkFault.Partition.Shape;
+import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.node.NodeId;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +23,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The short descriptions of faults as the scenario states them, such as {@code partition zone a + kill n2 (leader)}. */
 final class FaultLabels {
@@ -72,8 +73,12 @@ final class FaultLabels {
         return label.toString();
     }
 
-    /** Returns the kind, with the direction of a one-way partition. */
+    /** Returns the kind, with the direction of a one-way partition, or the moment for which a kill waits on each of its targets. */
     private static String kind(ExecutedFault fault) {
+        if (fault.planned().fault().action() instanceof ProcessFault.Kill kill && kill.moment() != null) {
+            return "kill at the next "
+                    + (kill.moment() == ProcessFault.Kill.Moment.MID_BROADCAST ? "broadcast" : "write") + " of";
+        }
         String direction = FaultReport.direction(fault.planned().fault());
         return fault.planned().fault().kind() + (direction == null ? "" : " " + direction);
     }
@@ -99,7 +104,7 @@ final class FaultLabels {
     private Stream<String> targets(ExecutedFault fault) {
         Fault stated = Objects.requireNonNull(written.get(fault.id()));
         Target target = stated.target();
-        List<String> spared = List.of();
+
         if (target.zone() != null && target.mode() == Target.Mode.ALL) {
             return Stream.of("zone " + target.zone());
         } else if (!target.selects()
@@ -107,29 +112,44 @@ final class FaultLabels {
                 && fault.nodes().size() > 1
                 && !(stated instanceof Partition)) {
             return Stream.of(ALL_SERVERS);
-        } else if (stated instanceof Partition cut && cut.groups().size() == 2) {
-            // A node on both sides of a partition loses no link.
-            spared = cut.groups().get(1);
         } else if (stated instanceof Partition cut
                 && cut.shape() != Shape.ISOLATE
-                && cut.groups().size() != 1
-                && (cut.shape() == Shape.BRIDGE || !target.selects())) {
+                && cut.shape() != Shape.GROUPS
+                && !target.selects()) {
             return Stream.of("(" + cut.shape().name().toLowerCase(Locale.ROOT).replace('_', '-') + ")");
         }
-        List<NodeId> hit = new ArrayList<>(fault.nodes());
-        spared.forEach(name -> hit.removeIf(node -> node.name().equals(name)));
-        if (hit.size() <= MAX_NAMES) {
-            return hit.stream().map(node -> node.name() + role(node.name(), target, fault.at()));
+        List<List<String>> groups = fault.planned().fault() instanceof Partition cut ? cut.groups() : List.of();
+        if (groups.size() > 2) {
+            return Stream.of("(" + groups.size() + " groups)");
+        } else if (groups.size() == 2 && !Collections.disjoint(groups.get(0), groups.get(1))) {
+            return Stream.of("between " + side(groups.get(0), groups.get(1), fault) + " and "
+                    + side(groups.get(1), groups.get(0), fault));
         }
-        long servers = hit.stream()
-                .filter(node -> !played.clients().ids().contains(node))
+        return nodes(fault.nodes().stream().map(NodeId::name).toList(), target.role(), fault);
+    }
+
+    /** Lists one side of a partition. A node on both sides loses no link. */
+    private String side(List<String> own, List<String> other, ExecutedFault fault) {
+        return nodes(own.stream().filter(node -> !other.contains(node)).toList(), null, fault)
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Lists a few nodes with their roles, or else counts the servers among them. */
+    private Stream<String> nodes(List<String> names, @Nullable String selectedBy, ExecutedFault fault) {
+        if (names.size() <= MAX_NAMES) {
+            return names.stream().map(node -> node + role(node, selectedBy, fault.at()));
+        }
+        long clients = played.clients().ids().stream()
+                .map(NodeId::name)
+                .filter(names::contains)
                 .count();
-        return Stream.of(servers == 0 ? Counted.of(hit.size(), "client") : Counted.of(servers, "server"));
+        return Stream.of(
+                clients == names.size() ? Counted.of(clients, "client") : Counted.of(names.size() - clients, "server"));
     }
 
     /** Returns the role by which a node was selected, or else the exclusive role that it had at a time. */
-    private String role(String node, Target target, long time) {
-        return Optional.ofNullable(target.role())
+    private String role(String node, @Nullable String selectedBy, long time) {
+        return Optional.ofNullable(selectedBy)
                 .or(() -> played.scenario()
                         .system()
                         .resource()

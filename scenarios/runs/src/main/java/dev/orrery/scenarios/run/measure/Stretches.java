@@ -57,15 +57,14 @@ final class Stretches {
     }
 
     /**
-     * Returns the index of the stretch in which a request was due, unless a lasting fault started in the first half of its wait or timeout.
-     * A fault can also end a request, so the whole wait counts if the request failed before its timeout.
+     * Returns the index of the stretch in which a request was due, unless a lasting fault ended it before its timeout, or started in the
+     * first half of its wait. A request that had by then waited longer than any success of its stretch was already stuck, so it stays.
      */
-    int of(Request request) {
+    private int of(Request request, long[] longestSuccesses) {
+        long due = request.dueAt();
         long wait = Math.min(request.latency(), request.timeout());
-        return of(
-                lastingStarts,
-                request.dueAt(),
-                request.dueAt() + (request.missed() && wait < request.timeout() ? wait : wait / 2));
+        boolean wasEnded = request.missed() && wait < request.timeout();
+        return of(lastingStarts, due, due + (wasEnded ? wait : Math.min(wait / 2, longestSuccesses[of(due, due)])));
     }
 
     /** Returns the index of the stretch in which the latest fault of a period started, or else in which the period starts. */
@@ -87,7 +86,14 @@ final class Stretches {
     List<List<Request>> divide(List<Request> requests) {
         List<List<Request>> divided = new ArrayList<>();
         all.forEach(stretch -> divided.add(new ArrayList<>()));
-        requests.forEach(request -> divided.get(of(request)).add(request));
+        long[] longestSuccesses = new long[all.size()];
+        for (Request request : requests) {
+            int index = of(request.dueAt(), request.dueAt());
+            if (request.succeeded() && request.endedAt() < all.get(index).until()) {
+                longestSuccesses[index] = Math.max(longestSuccesses[index], request.latency());
+            }
+        }
+        requests.forEach(request -> divided.get(of(request, longestSuccesses)).add(request));
         return divided;
     }
 }
