@@ -67,7 +67,7 @@ final class ReportTest {
 
         try (Stream<Path> files = Files.list(folder)) {
             assertEquals(
-                    List.of("history.edn", "report.html", "result.json", "scenario.yaml"),
+                    List.of(".orrery-files", "history.edn", "report.html", "result.json", "scenario.yaml"),
                     files.map(file -> file.getFileName().toString()).sorted().toList());
         }
     }

@@ -5,13 +5,16 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The check for fields that other extensions set on JUnit's instance of a test class, and that the instances of the seeds would lack. */
 final class InjectedFields {
+    /** Annotations that ask for no value. Older versions of JUnit lack some of these types. */
+    private static final List<String> NOT_INJECTING = List.of("RegisterExtension", "AutoClose", "Deprecated");
+
     private InjectedFields() {}
 
     /**
@@ -50,7 +53,9 @@ final class InjectedFields {
     private static boolean isInjected(Field field, Object prepared, Object created) throws IllegalAccessException {
         Object initial = field.get(created);
         boolean isUnset = Objects.equals(initial, Array.get(Array.newInstance(field.getType(), 1), 0));
-        boolean isMarked = field.getAnnotations().length > 0 && !field.isAnnotationPresent(RegisterExtension.class);
+        boolean isMarked = Stream.of(field.getAnnotations())
+                .anyMatch(annotation ->
+                        !NOT_INJECTING.contains(annotation.annotationType().getSimpleName()));
         return (isUnset || isMarked) && !Objects.deepEquals(initial, field.get(prepared));
     }
 }

@@ -205,9 +205,11 @@ final class Deployment {
             children(source, container, "container.", ++scopes);
             for (Tree key : container.children()) {
                 if (key.name().matches("env_file|envFrom|extends")) {
-                    report.warn(source.file() + ":" + key.line() + ": " + key.name()
-                            + " is not followed; if it has settings of " + product.name()
-                            + ", add its file with --config");
+                    report.voidResult(
+                            key.name(),
+                            source.file() + ":" + key.line() + ": " + key.name()
+                                    + " is not followed, but may have settings of " + product.name()
+                                    + "; specify its file with --config, and remove this line from a copy");
                 }
             }
         }

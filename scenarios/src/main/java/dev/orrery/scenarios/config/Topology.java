@@ -55,23 +55,15 @@ final class Topology {
     }
 
     private void controllers() {
-        Optional<Integer> voters = named("controller.quorum.voters")
-                .filter(list -> list.value().contains("@"))
-                .map(list -> list.value().split(",", 0).length)
-                .findFirst()
-                .or(() -> key(Product.MEMBERS)
-                        .map(Setting::word)
-                        .filter(count -> count.matches("[0-9]{1,6}"))
-                        .map(Integer::valueOf));
+
         named("process.roles")
                 .filter(roles -> roles.word().contains("broker") && roles.word().contains("controller"))
-                .filter(roles -> voters.filter(count -> count < 3).isPresent())
                 .findFirst()
                 .ifPresent(
                         roles -> report.voidResult(
                                 roles,
-                                "a quorum of fewer than three combined broker/controllers",
-                                "the loss of such a broker also stops the controllers, so no leader is elected; run three controllers"));
+                                "a broker that is also a controller",
+                                "real controllers fail with their brokers, but the simulated ones never do; use separate controllers"));
     }
 
     private void replicationFactor(List<String> values) {

@@ -40,6 +40,7 @@ etcd-3.5:
     heartbeat-interval: {when: ".+", if: election-timeout < 5 * heartbeat-interval, why: "etcd does not start with an election-timeout below five heartbeat intervals; lower heartbeat-interval"}
     unsafe-no-fsync: {when: "true", why: "a power loss can lose acknowledged writes; remove the setting"}
     force-new-cluster: {when: "true", why: "a member that restarts forms a separate cluster; remove the setting"}
+    config-file: {when: ".+", why: "Orrery does not read that file; specify it with --config, and remove this line from a copy"}
 
 consul-1.20:
   names: consul
@@ -83,6 +84,8 @@ zookeeper-3.9:
   voids:
     forceSync: {when: "false", why: "a power loss can lose acknowledged writes; remove the setting"}
     group: {when: ".+", why: "hierarchical quorums survive other failures than majorities; test them on the real servers"}
+    weight: {when: "(?!1$).+", why: "every simulated server has one vote; test weights on the real servers"}
+    dynamicConfigFile: {when: ".+", why: "Orrery does not read that file; specify it with --config, and remove this line from a copy"}
 
 cassandra-4.1:
   names: cassandra
@@ -168,6 +171,7 @@ postgres-patroni:
     postgresql.parameters.synchronous_standby_names: ""
   voids:
     pause: {when: "true", why: "a paused cluster never fails over; run patronictl resume"}
+    failsafe_mode: {when: "true", why: "the real primary keeps serving while the lock service is down, but the simulated primary does not; test it on the real servers"}
     tags.nofailover: {when: "true", why: "this server is never promoted, but every simulated replica can be; remove the tag, or assess only the other servers"}
     tags.failover_priority: {when: "0|-[0-9]+", why: "this server is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
     tags.nosync: {when: "true", if: {synchronous_mode: {true: true, quorum: true}}, why: "this server is never a synchronous standby, but every simulated replica can be; remove the tag, or assess only the other servers"}
@@ -224,6 +228,7 @@ redis-sentinel:
     sentinel.enabled: {when: "false", why: "without Sentinel the real cluster never fails over, but the simulated cluster does; enable Sentinel"}
     no-appendfsync-on-rewrite: {when: "true", if: appendonly, why: "during a rewrite or a snapshot, a power loss can lose 30 s of writes; set it to no"}
     cluster-enabled: {when: "true", why: "Redis Cluster fails over without Sentinel, by other rules; test it on the real servers"}
+    include: {when: ".+", why: "Orrery does not read that file; specify it with --config, and remove this line from a copy"}
     replica-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
     slave-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
 
@@ -239,7 +244,7 @@ mongodb-7:
     writeConcernMajorityJournalDefault: {default: true, words: [true, false]}
   options:
     nodes: members
-    confirm: [{w: {majority: majority, 2: one, "*": alone}}, {j: {"*": alone}}]   # a write concern with only j has w: 1
+    confirm: {w: {majority: majority, 2: one, "*": alone}}
     durable: [j, {w: {majority: writeConcernMajorityJournalDefault, "*": false}}, writeConcernMajorityJournalDefault]
     save-every:   # storage.journal.commitIntervalMs, for writes that do not wait for the journal
       - {j: {false: 100ms, true: 0s}}
@@ -263,6 +268,8 @@ mongodb-7:
     members.arbiterOnly: {when: "true", why: "an arbiter holds no data, but every simulated member does, and with an arbiter the default write concern is usually 1; replace the arbiter with a secondary"}
     members.priority: {when: "0", why: "a member with priority 0 is never elected, but every simulated member can be; raise the priority, or test the real servers"}
     members.votes: {when: "0", why: "a member without a vote does not count towards a majority; assess only the voting members"}
+    members.secondaryDelaySecs: {when: "(?!0$).+", why: "no simulated member is delayed; assess only the other members"}
+    members.slaveDelay: {when: "(?!0$).+", why: "no simulated member is delayed; assess only the other members"}
     readPreference: {when: "(?!primary$).+", why: "real reads can be stale, but simulated reads go to the primary; use primary"}
     w: {when: "0", why: "the simulation uses w: 1, which loses fewer writes than w: 0; use w: majority"}
 

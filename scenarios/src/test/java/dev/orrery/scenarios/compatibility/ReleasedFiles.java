@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /** A copy of the files of a released version, with which commands run. */
 record ReleasedFiles(Path folder) {
-    private static final Pattern UNRECORDED = Pattern.compile("cannot replace (.*?): .* has no record");
+    private static final Pattern UNRECORDED =
+            Pattern.compile("cannot replace (.*?(junit\\.xml|compare.*part\\.json)): .* has no record");
 
     /** Copies the files of a version to a folder. */
     static ReleasedFiles copy(String version, Path folder) throws IOException {
@@ -56,7 +57,7 @@ record ReleasedFiles(Path folder) {
         return outcome;
     }
 
-    /** Runs a command on the files. As its errors advise, this first deletes the outputs that the release wrote without a record. */
+    /** Runs a command on the files. As its errors advise, this first deletes a JUnit report or a comparison's state that has no record. */
     Outcome run(String... words) {
         Outcome outcome = runOnce(words);
         Matcher unrecorded = UNRECORDED.matcher(outcome.err());

@@ -55,7 +55,7 @@ final class RulesTest {
             mongodb-7        | w: majority                                      | confirm=majority durable=true
             mongodb-7        | {"defaultWriteConcern": {"w": 1, "j": true}}     | confirm=alone durable=true save-every=0s
             mongodb-7        | URI=mongodb://a/db?w=1&journal=true              | confirm=alone durable=true save-every=0s
-            mongodb-7        | URI=mongodb://a/db?journal=true                  | confirm=alone durable=true save-every=0s
+            mongodb-7        | URI=mongodb://a/db?journal=true                  | durable=true save-every=0s
             mongodb-7        | URI=mongodb://a/db?w=majority&journal=false      | confirm=majority durable=false save-every=100ms
             mongodb-7        | db.adminCommand({defaultWriteConcern: {j: true, w: 2}}) | confirm=one durable=true save-every=0s
             mongodb-7        | w: 1~writeConcernMajorityJournalDefault: true    | confirm=alone durable=false save-every=100ms
@@ -178,8 +178,8 @@ final class RulesTest {
             kafka-3.9        | zookeeper.connect=a:2181                                   | zookeeper.connect
             kafka-3.9        | services: {a: {image: kafka}}                              | ``
             kafka-3.9        | acks=0~acks=all                                            | ``
-            kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b     | a quorum of fewer than three combined broker/controllers
-            kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b,3@c | ``
+            kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b,3@c | a broker that is also a controller
+            kafka-3.9        | process.roles=broker~controller.quorum.voters=1@a,2@b,3@c            | ``
             kafka-3.9        | process.roles=broker~controller.quorum.voters=1@a          | ``
             """)
     void onlyDecisiveSettingsVoidTheResult(String product, String lines, String voids) {

@@ -265,6 +265,9 @@ final class SimulatedBalanceTest {
             upstream u { server a; server b; } server { location / { proxy_pass http://u; } }                   | --quiet    | false
             upstream u { server a; server b; }                                                                  | --then=a,b | true
             backend u~server a x:1 maxqueue 5~server b x:2                                                      | --quiet    | true
+            upstream u { server a; server b; } server { location / { include a.conf; proxy_pass http://u; } }   | --quiet    | true
+            listen u~maxconn 5~server a x:1~server b x:2                                                        | --quiet    | true
+            listen u~maxconn 3000~server a x:1~server b x:2                                                     | --quiet    | false
             backend u~cookie id insert~server a x:1 cookie a~server b x:2 cookie b                              | --quiet    | true
             backend u~balance uri~hash-type consistent~hash-balance-factor 150~server a x:1~server b x:2        | --quiet    | false
             backend u~balance url_param absent~server a x:1~server b x:2                                        | --quiet    | false

@@ -28,6 +28,12 @@ public final class UrlSecrets {
                                 url -> Matcher.quoteReplacement(url.group(1) + hashValues(PARAMETER, url.group(2))));
     }
 
+    /** Filters a whole key. Unlike a URL in a sentence, its query does not end at a space or a quote. */
+    public static String hideKey(String key) {
+        int query = key.indexOf('?');
+        return query < 0 ? hide(key) : hide(key.substring(0, query)) + hashValues(PARAMETER, key.substring(query));
+    }
+
     /** Returns the hash that stands for a value. It has 47 bits, so that the keys of a long log do not collide. */
     public static String hash(String value) {
         return HIDDEN.matcher(value).matches() ? value : "~" + Long.toHexString(Mix.hash(value) >>> 16 | 1L << 47);

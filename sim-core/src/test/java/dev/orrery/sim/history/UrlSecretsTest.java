@@ -26,6 +26,13 @@ final class UrlSecretsTest {
     }
 
     @Test
+    void queryOfAKeyDoesNotEndAtAQuoteOrASpace() {
+        assertEquals(
+                "/api?f=#&token=#",
+                UrlSecrets.hideKey("/api?f={\"a\": 1}&token=abc").replaceAll("~[0-9a-f]{12}", "#"));
+    }
+
+    @Test
     void differentUrlsStayDifferent() {
         assertEquals(
                 100_000,

@@ -21,6 +21,9 @@ enum Assumption {
     OPEN_ARRIVALS,
     KEYS_CAN_MOVE;
 
+    /** The multiple of the log's concurrent requests at which a pool is overloaded, whatever limits its connections. */
+    private static final long MIN_HEADROOM = 10;
+
     /**
      * Returns the finding for each assumption that does not hold.
      *
@@ -67,7 +70,11 @@ enum Assumption {
     /** Returns the inputs that the replay omits, each with a fix. */
     private static List<String> notSimulated(PolicyComparison comparison) {
         List<String> inputs = new ArrayList<>();
-        List<String> omitted = comparison.input.group().rules().omitted();
+        List<String> omitted = new ArrayList<>(comparison.input.group().rules().omitted());
+        int limit = comparison.input.group().rules().maxConnections();
+        if (limit < MIN_HEADROOM * comparison.settings.window().peakConcurrency()) {
+            omitted.add("'maxconn " + limit + "'");
+        }
         if (!omitted.isEmpty()) {
             inputs.add("it omits " + ControlCharacters.escape(String.join(", ", omitted))
                     + " (to predict the pool without that, remove it from a copy of the configuration)");

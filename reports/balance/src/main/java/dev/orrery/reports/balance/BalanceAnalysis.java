@@ -123,7 +123,7 @@ public final class BalanceAnalysis {
     /** Returns one of the keys or groups as the report shows it, without its secrets. */
     String label(KeyCounts counts, int index) {
         String key = counts.text(index);
-        return hasPrivateKeys ? UrlSecrets.hash(key) : UrlSecrets.hide(key);
+        return hasPrivateKeys ? UrlSecrets.hash(key) : UrlSecrets.hideKey(key);
     }
 
     /** Returns whether one of the {@link #groups} may stand for Kafka records without a key. */

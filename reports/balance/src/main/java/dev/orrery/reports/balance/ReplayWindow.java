@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -151,5 +152,19 @@ public final class ReplayWindow {
     /** Returns the source of the entries, of which there must be some. */
     RequestReader reader() {
         return Objects.requireNonNull(reader);
+    }
+
+    /** Returns the maximum number of the replayed requests that were in progress at one time. */
+    int peakConcurrency() {
+        PriorityQueue<Long> ends = new PriorityQueue<>();
+        int peak = 0;
+        for (Entry entry : entries()) {
+            while (!ends.isEmpty() && ends.peek() <= entry.at()) {
+                ends.remove();
+            }
+            ends.add(entry.at() + entry.duration());
+            peak = Math.max(peak, ends.size());
+        }
+        return peak;
     }
 }

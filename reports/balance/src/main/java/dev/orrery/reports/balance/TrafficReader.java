@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
     private static final List<String> URL_FIELDS = List.of("url", "path", "target", "host-url");
-    private static final Pattern PRIVATE_FIELD =
-            Pattern.compile("(?i)\\barg|query|param|urlp|cook|auth|token|session|(hdr\\(|http_)(?!host)");
+    private static final Pattern PRIVATE_FIELD = Pattern.compile(
+            "(?i)\\barg|query|param|urlp|cook|auth|token|session|jwt|api.?key|user|secret|passw|(hdr\\(|http_)(?!host)");
 
     /**
      * The keys of a file, with what was detected and with the reasons why the real servers may get other requests.

@@ -88,7 +88,7 @@ final class HaproxyConfig {
                     proxies.forEach(group.captures::add);
                     route.stream()
                             .filter(line -> line.word(0).matches("maxconn|rate-limit"))
-                            .forEach(line -> group.rules.omit(line, line.word(0)));
+                            .forEach(group.rules::limit);
                     group.unlogged = route.stream()
                             .filter(line -> UNLOGGED.matcher(String.join(" ", line.words()))
                                     .matches())

@@ -35,7 +35,7 @@ record HaproxyRules(ProxyRules rules) {
                     + "|unique-id-\\S+|compression|source|email-alert|(use|default)_backend|redirect|stick(-table)?|cookie|use-server|http-check (?!expect (?!status 2))\\S+|tcp-check|http-reuse|http-send-name-header"
                     + "|http-(after-)?response|tcp-request (inspect-delay|\\w+ (accept|reject|track-sc\\d|set-var\\S*))"
                     + "|http-request (\\w+-(header|value|path|pathq|query|uri|method|src|var|log-level)\\S*|allow|deny|auth|redirect|return|reject|capture|track-sc\\d|use-service|cache-use)"
-                    + "|timeout (client|client-fin|server-fin|http-request|http-keep-alive|tunnel|tarpit|server 0)|clitimeout"
+                    + "|timeout (client|client-fin|server-fin|http-request|http-keep-alive|tunnel|tarpit|server 0)|clitimeout|maxconn"
                     + "|(no )?option (httplog|tcplog|dontlog\\S+|log\\S+|forwardfor|forwarded|originalto|http-server-close|http-keep-alive|httpclose|forceclose"
                     + "|http-pretend-keepalive|\\w*tcpka|tcp-smart-\\w+|splice-\\w+|contstats|socket-stats|tcp-check))( .*)?|");
 

@@ -95,6 +95,9 @@ record NginxRoutes(NginxTree root) {
             group.changesKey(directive.line, directive.name);
         } else if (text.matches("include (?!.*(mime\\.types|_params|modules)).*")) {
             group.assumptions.add("included files, which are not read, do not affect this upstream");
+            if (directive.server().isPresent()) {
+                group.rules.omit(directive.line, "include");
+            }
         }
     }
 

@@ -56,12 +56,27 @@ public final class ProxyRules {
     int maxRetries = Integer.MAX_VALUE;
 
     private final Set<String> omitted = new LinkedHashSet<>();
+    private int maxConnections = Integer.MAX_VALUE;
 
     /** Records a setting that the simulation does not model. */
     void omit(Line line, String setting) {
         if (omitted.stream().noneMatch(known -> known.startsWith("'" + setting + "'"))) {
             omitted.add("'" + setting + "' on line " + line.number());
         }
+    }
+
+    /** Records a limit of HAProxy's frontend. A number of connections matters only if the traffic comes near it. */
+    void limit(Line line) {
+        if (line.word(0).equals("maxconn") && line.word(1).matches("[1-9]\\d{0,8}")) {
+            maxConnections = Math.min(maxConnections, Integer.parseInt(line.word(1)));
+        } else {
+            omit(line, line.word(0));
+        }
+    }
+
+    /** Returns the lowest limit on the connections of all clients; {@link Integer#MAX_VALUE} if there is none. */
+    public int maxConnections() {
+        return maxConnections;
     }
 
     /** Returns the value of {@code retry-on} for a product's conditions, given the failures that each of them stands for. */
