@@ -55,7 +55,7 @@
       <scope>compile</scope>
       <optional>true</optional>
     </dependency>
-    <!-- Adds the probes that find suspect lines. The jar contains a relocated copy. -->
+    <!-- Reads class files, and adds the probes that find suspect lines. The jar contains a relocated copy. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>

@@ -14,6 +14,10 @@ import java.awt.Graphics2D;
 import java.awt.RenderingHints;
 import java.awt.geom.Rectangle2D;
 import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import javax.imageio.ImageIO;
+import org.jfree.chart.ChartUtils;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.block.RectangleConstraint;
 import org.jfree.chart.plot.CategoryPlot;
@@ -103,6 +107,12 @@ record SizedChart(JFreeChart chart, int width, int height) {
         graphics.scale(SCALE, SCALE);
         chart.draw(graphics, new Rectangle2D.Double(0, 0, width, height));
         graphics.dispose();
-        return Png.encode(image);
+        // Otherwise ImageIO buffers the image in a file, and needs a writable temporary directory.
+        ImageIO.setUseCache(false);
+        try {
+            return ChartUtils.encodeAsPNG(image);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
     }
 }

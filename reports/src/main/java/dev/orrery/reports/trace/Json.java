@@ -1,9 +1,12 @@
 package dev.orrery.reports.trace;
 
-import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
+import dev.orrery.scenarios.document.JsonText;
+import java.io.StringWriter;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /** Writer of JSON that can be embedded in HTML: characters of markup are escaped. */
 public final class Json {
@@ -12,52 +15,21 @@ public final class Json {
     /** The character with which a string begins that stands for a number; no other string begins with it. */
     private static final String EXACT = "\\u0001";
 
+    private static final JsonFactory ASCII = JsonFactory.builder()
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
+            .build();
+
     private Json() {}
 
-    /** Returns a map, list, number, boolean or null as JSON, and any other value as a JSON string. */
+    /** Returns a map, list, string, number, boolean or null as JSON. */
     public static String of(@Nullable Object value) {
-        StringBuilder out = new StringBuilder();
-        write(value, out);
-        return out.toString();
-    }
-
-    private static void write(@Nullable Object value, StringBuilder out) {
-        if (value instanceof Map<?, ?> map) {
-            out.append('{');
-            for (Iterator<? extends Map.Entry<?, ?>> i = map.entrySet().iterator(); i.hasNext(); ) {
-                Map.Entry<?, ?> entry = i.next();
-                text(String.valueOf(entry.getKey()), out);
-                write(entry.getValue(), out.append(':'));
-                out.append(i.hasNext() ? "," : "");
-            }
-            out.append('}');
-        } else if (value instanceof List<?> list) {
-            out.append('[');
-            for (Iterator<?> i = list.iterator(); i.hasNext(); ) {
-                write(i.next(), out);
-                out.append(i.hasNext() ? "," : "");
-            }
-            out.append(']');
-        } else if (value == null || value instanceof Number || value instanceof Boolean) {
-            out.append(value);
-        } else {
-            text(value.toString(), out);
+        StringWriter text = new StringWriter();
+        try (JsonGenerator generator = ASCII.createGenerator(ObjectWriteContext.empty(), text)) {
+            JsonText.write(value, generator);
         }
-    }
-
-    private static void text(String text, StringBuilder out) {
-        out.append('"');
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '"' || c == '\\') {
-                out.append('\\').append(c);
-            } else if (c < ' ' || c == '<' || c == '>' || c == '&' || c >= 0x7F) {
-                out.append("\\u").append(Integer.toHexString(0x10000 | c), 1, 5);
-            } else {
-                out.append(c);
-            }
-        }
-        out.append('"');
+        // JSON has these characters only inside strings.
+        return text.toString().replace("<", "\\u003c").replace(">", "\\u003e").replace("&", "\\u0026");
     }
 
     /**

@@ -45,7 +45,7 @@ public final class Browser {
     }
 
     /** Returns whether a program of that name is on the path. */
-    static boolean isOnPath(String program) {
+    private static boolean isOnPath(String program) {
         String path = System.getenv("PATH");
         if (path == null) {
             return false;

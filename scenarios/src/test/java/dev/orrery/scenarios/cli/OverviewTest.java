@@ -39,7 +39,7 @@ final class OverviewTest {
 
     @Test
     void helpDescribesEveryCommandForUsersInOneLine() {
-        List<String> forDevelopers = List.of("bench", "gallery", "mutants");
+        List<String> forDevelopers = List.of("bench", "mutants");
         List<String> lines = orrery("--help").out().lines().toList();
         lines.forEach(line -> assertTrue(line.length() <= 80, line));
         CommandLineRun.commands().getSubcommands().forEach((name, command) -> {

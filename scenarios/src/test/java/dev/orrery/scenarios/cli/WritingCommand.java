@@ -40,8 +40,7 @@ enum WritingCommand {
             "maelstrom -w broadcast --bin IN --node-count 1 --time-limit 1 --seed 7 --out ~/out",
             "node.wasm",
             "maelstrom-broadcast.yaml"),
-    MUTANTS("mutants --mutant P02 --seeds 1 --hunt IN --out ~/out", "paxos.yaml", "mutants/mutants.json"),
-    GALLERY("gallery --out ~/out", "", "latency.png");
+    MUTANTS("mutants --mutant P02 --seeds 1 --hunt IN --out ~/out", "paxos.yaml", "mutants/mutants.json");
 
     final String line;
 

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.Program.Outcome;
-import dev.orrery.scenarios.project.ProjectFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,11 +64,6 @@ final class WritingCommandsTest {
         return Stream.of(WritingCommand.values())
                 .filter(command ->
                         command == WritingCommand.MERGE || seen.add(command.line.split(" ", 2)[0]));
-    }
-
-    /** Omits the gallery, which runs two whole studies. */
-    static Stream<WritingCommand> quickFirstOfEachCommand() {
-        return firstOfEachCommand().filter(command -> command != WritingCommand.GALLERY);
     }
 
     @Test
@@ -180,7 +174,7 @@ final class WritingCommandsTest {
     @ParameterizedTest
     @Tag("long")
     @Tag("reports")
-    @MethodSource("quickFirstOfEachCommand")
+    @MethodSource("firstOfEachCommand")
     void twoCommandsAtOnceLeaveAWholeResult(WritingCommand command) throws Exception {
         Path output = prepare(command);
         writeEarlierResult(command, output);
@@ -221,11 +215,7 @@ final class WritingCommandsTest {
 
     /** Runs the command, makes its output file look outdated, and returns that file's size in bytes. */
     private long writeEarlierResult(WritingCommand command, Path output) throws Exception {
-        if (command == WritingCommand.GALLERY) {
-            for (String name : List.of("gallery.json", "latency.png")) {
-                Files.copy(ProjectFiles.root().resolve("docs/gallery").resolve(name), output.resolveSibling(name));
-            }
-        } else if (Files.notExists(output) || command == WritingCommand.REPORT_RUN) {
+        if (Files.notExists(output) || command == WritingCommand.REPORT_RUN) {
             Outcome outcome = run(command, directory.resolve(command.input));
             assertTrue(outcome.exitCode() < 2, outcome::toString);
         }

@@ -128,11 +128,6 @@ public final class Draft implements AutoCloseable {
         return staging.path();
     }
 
-    /** Returns the path of a directory for intermediate files, which is deleted with the draft. */
-    public Path scratch() {
-        return staging.scratch();
-    }
-
     /** Writes a text file in UTF-8. */
     public void write(String name, String text) throws FolderException {
         writeText(name, out -> out.write(text));

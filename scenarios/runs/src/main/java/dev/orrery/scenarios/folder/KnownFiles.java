@@ -50,7 +50,6 @@ final class KnownFiles {
                 "\\A# (A failing run, .*`orrery shrink`|Written by orrery maelstrom)|" + DOCUMENT + "shrunk";
             case JUNIT -> "\\A<\\?xml.*\\R<testsuite name=\"orrery ";
 
-            case GALLERY -> "\\A\\{\\s*\"\\w+\" ?: ?\"0x";
             case SUMMARY -> DOCUMENT + "|" + PAGE + "|\\A# (A failing run, |from )";
             default -> DOCUMENT + "|" + PAGE;
         };

@@ -14,8 +14,6 @@ public enum OutputKind {
     SUMMARY,
     /** The playground or its site. */
     PLAY,
-    /** The manual's images. */
-    GALLERY,
     /** A generated scenario, such as a shrunk case. */
     CASE,
     /** A saved case in a directory of regression tests. Each failure is saved only once. */
@@ -41,7 +39,6 @@ public enum OutputKind {
             case BALANCE -> List.of("balance.json");
             case LATENCY -> List.of(RunFolder.REPORT);
             case PLAY -> List.of("index.html", "play.html");
-            case GALLERY -> List.of("gallery.json");
             default -> List.of();
         };
     }

@@ -274,9 +274,4 @@ final class Staging {
         }
         Files.deleteIfExists(file);
     }
-
-    /** Returns a directory for intermediate files, which are deleted with the draft. */
-    Path scratch() {
-        return folder.resolve("scratch");
-    }
 }

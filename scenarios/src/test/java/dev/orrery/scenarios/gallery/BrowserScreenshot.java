@@ -1,17 +1,13 @@
-package dev.orrery.scenarios.browser;
+package dev.orrery.scenarios.gallery;
 
+import dev.orrery.scenarios.project.Chromium;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Takes pictures of pages with a headless browser, if one is installed. */
-public final class BrowserScreenshot {
-    private static final List<String> BROWSERS =
-            List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
-
+/** Takes pictures of pages with a headless browser. */
+final class BrowserScreenshot {
     /** Hides everything but the viewer. */
     private static final String ONLY_VIEWER =
             "<style>main > *:not(#viewer) { display: none } main { padding: 8px 0 0 !important }</style></head>";
@@ -20,21 +16,16 @@ public final class BrowserScreenshot {
 
     private BrowserScreenshot() {}
 
-    /**
-     * Takes a picture of the viewer in a run's page, as it is when the page opens.
-     *
-     * @return false if no browser is installed
-     */
-    public static boolean takeViewer(Path page, boolean dark, Path target) throws IOException {
-        Optional<String> browser = BROWSERS.stream().filter(Browser::isOnPath).findFirst();
-        if (browser.isEmpty()) {
-            return false;
-        }
+    /** Takes a picture of the viewer in a run's page, as it is when the page opens. */
+    static void takeViewer(Path page, boolean dark, Path target) throws IOException {
+        String browser = Chromium.find()
+                .orElseThrow(() -> new IOException("install Chromium to redraw " + target))
+                .toString();
         Path profile = Files.createTempDirectory(page.toAbsolutePath().getParent(), "browser");
         Path copy = Files.writeString(
                 profile.resolve("viewer.html"), Files.readString(page).replace("</head>", ONLY_VIEWER));
         ProcessBuilder command = new ProcessBuilder(
-                browser.get(),
+                browser,
                 "--headless",
                 "--disable-gpu",
                 "--no-first-run",
@@ -59,14 +50,13 @@ public final class BrowserScreenshot {
                 .start();
         try {
             if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException(browser.get() + " did not exit within " + TIMEOUT_SECONDS + " seconds");
+                throw new IOException(browser + " did not exit within " + TIMEOUT_SECONDS + " seconds");
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while " + browser.get() + " took a screenshot", stopped);
+            throw new IOException("interrupted while " + browser + " took a screenshot", stopped);
         } finally {
             process.destroyForcibly();
         }
-        return true;
     }
 }
