@@ -149,7 +149,7 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.orrery.scenarios.start.Start</mainClass>
+                  <mainClass>dev.orrery.scenarios.cli.Orrery</mainClass>
                   <manifestEntries>
                     <Implementation-Title>Orrery</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>

@@ -105,7 +105,7 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>${application.directory}/src/main/resources/dev/orrery/scenarios/start/java-options.txt</source>
+      <source>${application.directory}/java-options.txt</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>

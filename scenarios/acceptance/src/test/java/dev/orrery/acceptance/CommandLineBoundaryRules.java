@@ -26,9 +26,9 @@ final class CommandLineBoundaryRules {
             .because("other code receives values, and reports invalid values with UsageException");
 
     @ArchTest
-    static final ArchRule onlyTheLauncherNeedsTheCommandLine = noClasses()
+    static final ArchRule nothingNeedsTheCommandLine = noClasses()
             .that()
-            .resideOutsideOfPackages(CLI, "dev.orrery.scenarios.start")
+            .resideOutsideOfPackage(CLI)
             .should()
             .dependOnClassesThat()
             .resideInAPackage(CLI);

@@ -19,7 +19,6 @@ final class OneWriterRules {
             "reports.chart.Fonts",
             "scenarios.keys.KeyStore",
             "scenarios.export.TraceFormat",
-            "scenarios.start.ClassArchive",
             "scenarios.link.Linker",
             "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",
             "junit.Determinism",

@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -126,11 +130,61 @@ final class LauncherIT {
     @Test
     void launcherWorksWithoutAWritableCache() throws Exception {
         ProjectFiles.copyJar(copy);
-        Program program = new Program(
-                List.of(copy.resolve("scenarios/orrery").toString(), "--version"),
-                work,
-                Map.of("XDG_CACHE_HOME", cache.toString()));
-        Program.Outcome outcome = program.run();
+        assertSucceeds(validate().run());
+    }
+
+    @Test
+    void concurrentFirstCommandsCreateOneUsableArchive() throws Exception {
+        ProjectFiles.copyJar(copy);
+        cache = work.resolve("cache");
+        Program.Started one = validate().start();
+        Program.Started two = validate().start();
+        assertSucceeds(one.end());
+        assertSucceeds(two.end());
+
+        String content = Files.readString(onlyArchive(), StandardCharsets.ISO_8859_1);
+        assertTrue(content.contains("dev/orrery/algorithms/raft/Leader"), "the sample run has taken place");
+        // With this option, Java does not start if it cannot use the archive.
+        Map<String, String> strict = Map.of("JAVA_TOOL_OPTIONS", "-Xshare:on");
+        Program.Outcome outcome = orrery(strict, "validate", "raft-steady").run();
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+
+    @Test
+    void corruptArchiveIsIgnored() throws Exception {
+        ProjectFiles.copyJar(copy);
+        cache = work.resolve("cache");
+        assertSucceeds(validate().run());
+        Path archive = onlyArchive();
+        byte[] corrupt = Files.readAllBytes(archive);
+        Arrays.fill(corrupt, corrupt.length / 4, corrupt.length / 2, (byte) 0);
+        Files.delete(archive);
+        Files.write(archive, corrupt);
+
+        Program.Outcome outcome = validate().run();
+
+        assertEquals(0, outcome.exitCode(), outcome::toString);
+    }
+
+    private Program validate() {
+        return orrery(Map.of(), "validate", "raft-steady");
+    }
+
+    private Program orrery(Map<String, String> variables, String command, String scenario) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.putAll(Map.of("JAVA_HOME", System.getProperty("java.home"), "XDG_CACHE_HOME", cache.toString()));
+        return new Program(List.of(copy.resolve("scenarios/orrery").toString(), command, scenario), work, all);
+    }
+
+    private Path onlyArchive() throws IOException {
+        try (Stream<Path> files = Files.list(cache.resolve("orrery"))) {
+            List<Path> all = files.toList();
+            assertEquals(1, all.size(), all::toString);
+            return all.get(0);
+        }
+    }
+
+    private static void assertSucceeds(Program.Outcome outcome) {
         assertEquals(0, outcome.exitCode(), outcome::toString);
         assertEquals("", outcome.err());
     }

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.project;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.scenarios.start.JavaOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,19 +11,22 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the options that the launcher passes to Java. A script replaces Java, and prints its arguments and its locale.
@@ -34,6 +37,10 @@ final class LauncherTest {
             #!/bin/sh
             for word in "$@"; do
                 [ "$word" != -XshowSettings:properties ] || exec echo "    java.home = ${0%/bin/*}"
+                case ${dumps-}$word in
+                    -Xshare:dump) dumps=yes && echo >>"$0.archived" ;;
+                    yes-XX:SharedArchiveFile=*) ${ARCHIVE-echo classes} >"${word#*=}" || exit ;;
+                esac
                 printf '%s\\n' "$word"
             done
             echo "LC_ALL=${LC_ALL-}"
@@ -53,31 +60,55 @@ final class LauncherTest {
                 .resolveSibling("orrery");
         Files.copy(ProjectFiles.root().resolve("scenarios/orrery"), launcher, StandardCopyOption.COPY_ATTRIBUTES);
         Files.createFile(launcher.resolveSibling("target").resolve("orrery.jar"));
-        Path table = Path.of("src/main/resources/dev/orrery/scenarios/start/java-options.txt");
-        Files.createDirectories(launcher.resolveSibling(table).getParent());
-        Files.copy(table, launcher.resolveSibling(table));
+        Files.copy(Path.of("java-options.txt"), launcher.resolveSibling("java-options.txt"));
         java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
         executable(java, STAND_IN);
         Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "run sweep, -XX:+UseSerialGC -XX:Tier4InvocationThreshold=100000",
+        "sweep x, -XX:+UseParallelGC -Xmn256m",
+        "list, -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+        "maelstrom -w x, -XX:+UseSerialGC -Xmn128m",
+        "maelstrom -w x --seeds 9, -XX:+UseParallelGC -Xmn64m"
+    })
+    void commandGetsItsOptionsFromTheTable(String command, String options) throws Exception {
+        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.add(0, launcher.toString());
+        String passed = start(words, Map.of("XDG_CACHE_HOME", newCache())).out().replace('\n', ' ');
+        assertTrue(passed.contains(options) && passed.contains("-XX:-OmitStackTraceInFastThrow"), passed);
+    }
+
     @Test
-    void launcherChoosesTheOptionsThatTheJarChooses() throws Exception {
-        Set<List<String>> kinds = new HashSet<>();
-        for (String command :
-                List.of("run sweep", "sweep x", "list", "--help", "maelstrom -w x", "maelstrom -w x --seeds 9")) {
-            List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
-            List<String> options = JavaOptions.of(words.toArray(String[]::new));
-            words.add(0, launcher.toString());
-            List<String> passed = start(words, Map.of("XDG_CACHE_HOME", newCache()))
-                    .out()
-                    .lines()
-                    .filter(word -> word.startsWith("-X"))
-                    .toList();
-            assertEquals(options, passed, command);
-            kinds.add(options);
+    void archiveIsCreatedOnce() throws Exception {
+        Map<String, String> cache = Map.of("XDG_CACHE_HOME", newCache());
+        assertEquals(
+                archive(launch(cache)).orElseThrow(), archive(launch(cache)).orElseThrow());
+        assertEquals(1, attemptsToArchive());
+    }
+
+    @Test
+    void archiveOfANewJarReplacesTheOldArchive() throws Exception {
+        Map<String, String> cache = Map.of("XDG_CACHE_HOME", newCache());
+        Path old = archive(launch(cache)).orElseThrow();
+        Files.setLastModifiedTime(launcher.resolveSibling("target/orrery.jar"), FileTime.fromMillis(1_000_000));
+        assertTrue(Files.exists(archive(launch(cache)).orElseThrow()));
+        assertFalse(Files.exists(old));
+    }
+
+    @Test
+    void failedArchiveIsNotUsedAndIsRetriedAfterADay() throws Exception {
+        String cache = newCache();
+        assertEquals(Optional.empty(), archive(launch(Map.of("XDG_CACHE_HOME", cache, "ARCHIVE", "false"))));
+        assertEquals(Optional.empty(), archive(launch(Map.of("XDG_CACHE_HOME", cache))));
+        try (Stream<Path> files = Files.list(Path.of(cache, "orrery"))) {
+            Files.setLastModifiedTime(
+                    files.findFirst().orElseThrow(), FileTime.from(Instant.now().minus(Duration.ofDays(2))));
         }
-        assertEquals(5, kinds.size(), "short, long, parallel, sweep and WebAssembly commands");
+        assertTrue(archive(launch(Map.of("XDG_CACHE_HOME", cache))).isPresent());
+        assertEquals(2, attemptsToArchive());
     }
 
     @Test
@@ -186,25 +217,40 @@ final class LauncherTest {
     @Test
     void cacheFolderFollowsTheXdgStandard() throws Exception {
         String home = Files.createDirectory(folder.resolve("home")).toString();
-        assertTrue(
-                launch(Map.of("XDG_CACHE_HOME", "relative", "HOME", home)).stream()
-                        .anyMatch(word -> word.startsWith("-Dorrery.archive=" + home + "/.cache/orrery/")),
+        assertEquals(
+                Optional.of(Path.of(home, ".cache/orrery")),
+                archive(launch(Map.of("XDG_CACHE_HOME", "relative", "HOME", home)))
+                        .map(Path::getParent),
                 "a relative path is ignored");
-        assertTrue(
-                launch(Map.of("XDG_CACHE_HOME", "", "HOME", home + "/missing")).contains("-Dorrery.archive="),
+        assertEquals(
+                Optional.empty(),
+                archive(launch(Map.of("XDG_CACHE_HOME", "", "HOME", home + "/missing"))),
                 "a home that does not exist is not made");
     }
 
     @Test
-    void launcherWorksForOtherUsersThanTheOwner() throws Exception {
+    void launcherWorksForAnotherUserWithAReadOnlyHome() throws Exception {
+        Path home = Files.createDirectory(folder.resolve("home"));
+        Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("r-xr-xr-x"));
         List<String> words = new ArrayList<>();
         if (Program.find("setpriv").isPresent() && "root".equals(System.getProperty("user.name"))) {
             words.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
         }
         words.addAll(List.of(launcher.toString(), "run"));
-        Program.Outcome outcome = start(words, Map.of("XDG_CACHE_HOME", "", "HOME", "/nonexistent"));
+        Program.Outcome outcome = start(words, Map.of("XDG_CACHE_HOME", "", "HOME", home.toString()));
         assertEquals("", outcome.err());
         assertTrue(outcome.out().contains("\nrun\n"), outcome::toString);
+    }
+
+    private static Optional<Path> archive(List<String> words) {
+        return words.stream()
+                .filter(word -> word.startsWith("-XX:SharedArchiveFile="))
+                .map(word -> Path.of(word.substring(word.indexOf('=') + 1)))
+                .findFirst();
+    }
+
+    private int attemptsToArchive() throws IOException {
+        return Files.readAllLines(java.resolveSibling("java.archived")).size();
     }
 
     /** Starts the launcher, and returns the arguments that it passed to Java. */

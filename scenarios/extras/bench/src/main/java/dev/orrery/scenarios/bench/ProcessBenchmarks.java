@@ -70,7 +70,7 @@ final class ProcessBenchmarks {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-cp",
                 path,
-                "dev.orrery.scenarios.start.Start");
+                "dev.orrery.scenarios.cli.Orrery");
     }
 
     /** Returns a scenario with a list of faults, as the plan of a long run has it: one begins every 4 ms. */
