@@ -38,16 +38,5 @@
       <artifactId>compiler</artifactId>
       <version>${chicory.version}</version>
     </dependency>
-    <!-- Makes that byte code smaller and faster. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-      <version>${asm.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-analysis</artifactId>
-      <version>${asm.version}</version>
-    </dependency>
   </dependencies>
 </project>

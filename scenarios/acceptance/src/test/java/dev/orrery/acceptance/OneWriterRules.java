@@ -23,7 +23,7 @@ final class OneWriterRules {
             "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",
             "junit.Determinism",
             "programs.(FlakyService|rewrite.(AgentLoader|ClassStore|ProgramAgent))",
-            "maelstrom.(CompiledClasses|Folders)",
+            "maelstrom.WasmCache",
             "supervisor.Supervisor");
 
     private static final String WRITES = String.join(

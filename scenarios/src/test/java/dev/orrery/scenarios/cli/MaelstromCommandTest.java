@@ -147,7 +147,7 @@ final class MaelstromCommandTest {
             exit      | exited with status 3
             chat      | is not a JSON object
             stray     | which does not exist
-            crash     | out-of-bounds memory access
+            crash     | out of bounds memory access
             escape    | exited with status 4
             mute      | flush stdout
             """)

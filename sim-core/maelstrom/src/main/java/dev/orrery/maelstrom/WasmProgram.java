@@ -1,12 +1,18 @@
 package dev.orrery.maelstrom;
 
+import com.dylibso.chicory.compiler.InterpreterFallback;
+import com.dylibso.chicory.compiler.MachineFactoryCompiler;
+import com.dylibso.chicory.runtime.ByteArrayMemory;
 import com.dylibso.chicory.runtime.HostFunction;
 import com.dylibso.chicory.runtime.ImportValues;
 import com.dylibso.chicory.runtime.Instance;
+import com.dylibso.chicory.runtime.Machine;
 import com.dylibso.chicory.runtime.Memory;
 import com.dylibso.chicory.wasm.ChicoryException;
+import com.dylibso.chicory.wasm.Parser;
 import com.dylibso.chicory.wasm.WasmModule;
 import com.dylibso.chicory.wasm.types.FunctionImport;
+import com.dylibso.chicory.wasm.types.MemoryLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +23,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** A program in WebAssembly, compiled once for all its processes and runs. */
-record WasmProgram(CompiledClasses classes) {
+record WasmProgram(WasmModule module, Function<Instance, Machine> code) {
+    /** The largest memory of a process. */
+    static final int MAX_BYTES = 512 << 20;
+
+    private static final int MAX_PAGES = MAX_BYTES / Memory.PAGE_SIZE;
+
     private static final String SYSTEM = "wasi_snapshot_preview1";
 
     static final String BUILD =
@@ -32,6 +43,11 @@ record WasmProgram(CompiledClasses classes) {
     interface Call {
         /** Returns the number of the error; 0 if there is none. */
         int call(Memory memory, long[] arguments);
+    }
+
+    /** The end of a process whose memory is larger than {@link #MAX_BYTES}. */
+    static final class MemoryExhausted extends RuntimeException {
+        private static final long serialVersionUID = 1;
     }
 
     /**
@@ -54,14 +70,22 @@ record WasmProgram(CompiledClasses classes) {
             throw new ProgramException("the program is not WebAssembly: " + file + "; " + BUILD
                     + " A script needs a shebang line such as #!/usr/bin/env python3.");
         }
-        CompiledClasses classes;
         try {
-            classes = new CompiledClasses(bytes);
+            WasmModule module = Parser.parse(bytes);
+            requireWasiCommand(module, file);
+            return new WasmProgram(
+                    module,
+                    MachineFactoryCompiler.builder(module)
+                            .withInterpreterFallback(InterpreterFallback.SILENT)
+                            .withCache(WasmCache.ofUser())
+                            .compile());
         } catch (ChicoryException broken) {
             throw new ProgramException("the program is corrupt, or uses a WebAssembly extension such as SIMD: " + file
                     + ": " + broken.getMessage() + "; " + BUILD);
         }
-        WasmModule module = classes.module();
+    }
+
+    private static void requireWasiCommand(WasmModule module, Path file) {
         module.importSection().stream()
                 .filter(needed -> !needed.module().equals(SYSTEM) || !(needed instanceof FunctionImport))
                 .findFirst()
@@ -75,17 +99,15 @@ record WasmProgram(CompiledClasses classes) {
                                 i -> module.exportSection().getExport(i).name().equals("_start"))) {
             throw new ProgramException("the program has no main function: " + file + "; " + BUILD);
         }
-        return new WasmProgram(classes);
     }
 
     /**
      * Runs a process of the program until it ends.
      *
-     * @param memory an empty memory
      * @param calls returns a call of the operating system by its name
+     * @throws MemoryExhausted at the next call of the operating system, or at the end of the process
      */
-    void run(WordMemory memory, Function<String, Call> calls) {
-        WasmModule module = classes.module();
+    void run(Function<String, Call> calls) {
         ImportValues.Builder imports = ImportValues.builder();
         module.importSection().stream()
                 .filter(FunctionImport.class::isInstance)
@@ -96,16 +118,34 @@ record WasmProgram(CompiledClasses classes) {
                             needed.module(),
                             needed.name(),
                             module.typeSection().getType(needed.typeIndex()),
-                            (instance, arguments) -> new long[] {call.call(memory, arguments)}));
+                            (instance, arguments) -> {
+                                requireAllowed(instance.memory().pages());
+                                return new long[] {call.call(instance.memory(), arguments)};
+                            }));
                 });
-        Instance.builder(module)
+        Instance process = Instance.builder(module)
                 .withImportValues(imports.build())
-                .withMachineFactory(classes::machine)
-                .withMemoryFactory(memory::within)
-                .withGlobalFactory(memory::addGlobal)
+                .withMachineFactory(code)
+                .withMemoryFactory(WasmProgram::memory)
                 .withStart(false)
-                .build()
-                .export("_start")
-                .apply();
+                .build();
+        try {
+            process.export("_start").apply();
+        } finally {
+            requireAllowed(process.memory().pages());
+        }
+    }
+
+    /** Returns a memory that can outgrow the limit. Chicory does not report a rejected growth, so only the size shows the cause of a crash. */
+    private static Memory memory(MemoryLimits limits) {
+        requireAllowed(limits.initialPages());
+        return new ByteArrayMemory(
+                new MemoryLimits(limits.initialPages(), Math.min(limits.maximumPages(), 2 * MAX_PAGES)));
+    }
+
+    private static void requireAllowed(int pages) {
+        if (pages > MAX_PAGES) {
+            throw new MemoryExhausted();
+        }
     }
 }

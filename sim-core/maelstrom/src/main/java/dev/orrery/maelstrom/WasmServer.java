@@ -43,19 +43,19 @@ final class WasmServer extends ProgramServer {
 
     /** Runs on the program's own thread. */
     private void execute(WasmProgram program) {
-        WordMemory memory = new WordMemory();
         String how;
         try {
-            program.run(memory, calls::named);
+            program.run(calls::named);
             how = ended(0);
         } catch (SystemCalls.Exit exit) {
             how = ended(exit.status());
+        } catch (WasmProgram.MemoryExhausted exhausted) {
+            how = "needs more than " + (WasmProgram.MAX_BYTES >> 20)
+                    + " MB of memory; look for data that grows without bound";
         } catch (ChicoryInterruptedException endless) {
             how = ENDLESS;
         } catch (ChicoryException trap) {
             how = "crashed: " + trap.getMessage();
-        } catch (IndexOutOfBoundsException outside) {
-            how = "crashed: out-of-bounds memory access";
         } catch (OutOfMemoryError full) {
             how = "needs more memory than the JVM has left; look for data that grows without bound, or"
                     + " set JAVA_TOOL_OPTIONS=-Xmx8g";
@@ -63,10 +63,7 @@ final class WasmServer extends ProgramServer {
             how = "crashed: " + unexpected;
         }
         calls.flush();
-        ending = memory.isExhausted()
-                ? "needs more than " + (WordMemory.MAX_BYTES >> 20)
-                        + " MB of memory; look for data that grows without bound"
-                : how;
+        ending = how;
     }
 
     @Override
