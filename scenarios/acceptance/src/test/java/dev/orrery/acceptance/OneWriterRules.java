@@ -19,13 +19,11 @@ final class OneWriterRules {
             "reports.chart.Fonts",
             "scenarios.keys.KeyStore",
             "scenarios.export.TraceFormat",
-            "scenarios.browser.BrowserScreenshot",
-            "scenarios.start.ClassArchive",
             "scenarios.link.Linker",
             "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",
             "junit.Determinism",
             "programs.(FlakyService|rewrite.(AgentLoader|ClassStore|ProgramAgent))",
-            "maelstrom.(CompiledClasses|Folders)",
+            "maelstrom.WasmCache",
             "supervisor.Supervisor");
 
     private static final String WRITES = String.join(

@@ -49,7 +49,7 @@ final class CommandAgreementTest {
             run agreement/standbys.yaml --seed 1 | /thresholds/0/verdict | inconclusive
             run agreement/two-kills.yaml --seed 1 | /impact/periods/2/outage/atLeast | false
             run agreement/goal.yaml --seed 1 --set thresholds.messages/op=<4.5 | /thresholds/0/verdict | fail
-            run copies-lost-writes --seed 1 --set thresholds={"writes-lost":{"limit":"<1","until":"4s"}} | /settingWarnings/0/key | thresholds.writes-lost
+            run copies-lost-writes --seed 1 --keep-going --set thresholds={"writes-lost":{"limit":"<1","until":"4s"}} | /thresholds/0/verdict | inconclusive
             compare agreement/expected.yaml --base thresholds=null --base expect=pass --set checks=[election-safety] --seeds 4 | /variants/0/result | inconclusive
             compare agreement/reads.yaml --set system.options.mutant=R59 --seeds 40 | /variants/0/result | worse
             compare agreement/grid.yaml --seeds 10 --set system.nodes=3,5,7 --set network.latency=2ms,5ms,10ms,20ms | /variants/3/result | worse

@@ -158,7 +158,9 @@ final class DataFilesTest {
                 .replace("count: 3", "count: 12")
                 .replace("register", "mv-register");
 
-        assertTrue(run(ring).out().contains("is partly chance, because the number of stored replicas is only "));
+        assertTrue(orrery("run", write("s.yaml", ring), "--seed", "1", "-v", "--out", runs())
+                .words()
+                .contains("is partly chance, because the number of stored replicas is only "));
     }
 
     @Test

@@ -42,9 +42,8 @@ final class LateWriteTest {
 
     @Test
     void threeHoldersAreListedWithCommas() {
-        String out = orrery("run", "locks/holder-pauses", "--seed", "2", "--out", folder.toString())
+        String out = orrery("run", "locks/holder-pauses", "--seed", "2", "-v", "--out", folder.toString())
                 .out();
-
         assertTrue(out.contains("c1, c2 and c3 overlapped"), out);
     }
 

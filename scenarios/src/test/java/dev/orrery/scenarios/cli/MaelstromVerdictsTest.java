@@ -98,7 +98,7 @@ final class MaelstromVerdictsTest {
 
     @Test
     void runStopsAtTheFirstWrongEcho() {
-        assertTrue(maelstrom("echo", "command").out().contains("due: 1 ok"));
+        assertTrue(maelstrom("echo -v", "command").out().contains("due: 1 ok"));
     }
 
     @Test

@@ -77,7 +77,7 @@ final class OtherOrderTest {
         sweep("--scheduler", "pct", "--shard", "2/2");
         Outcome merged = merge();
         assertEquals(1, merged.exitCode(), merged::toString);
-        assertTrue(merged.out().contains("12 run: "), merged::out);
+        assertTrue(merged.out().contains("12 of 12 seeds"), merged::out);
     }
 
     private Outcome merge() {

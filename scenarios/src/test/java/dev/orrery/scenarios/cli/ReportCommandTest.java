@@ -45,7 +45,7 @@ final class ReportCommandTest {
     void pageOfASmallRunListsTheRefusedTransaction() throws IOException {
         orrery("run", "transactions/g2-item-write-skew", "--seed", "1", "--out", folder.toString(), "--quiet");
         String page = Files.readString(folder.resolve("transactions/g2-item-write-skew/0x1/report.html"));
-        assertTrue(page.contains("50% of 2 requests"));
+        assertTrue(page.contains("answered 50%"));
         assertTrue(page.contains(">deadlock at key y"));
     }
 

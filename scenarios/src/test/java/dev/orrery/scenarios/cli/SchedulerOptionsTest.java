@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -45,11 +46,11 @@ final class SchedulerOptionsTest {
 
     @Test
     void guaranteeOfPctIsPrinted() throws IOException {
-        Outcome outcome = run(PCT);
+        Outcome outcome = run(Stream.concat(PCT.stream(), Stream.of("-v")).toList());
         assertEquals(0, outcome.exitCode(), outcome::toString);
         long chains = result().path("scheduler").path("chains").asLong();
         assertTrue(
-                outcome.out()
+                outcome.words()
                         .contains("pct finds a bug of depth 2 in at least 1 of " + Format.count(chains * 900)
                                 + " runs on average: n·k^1, n = " + Format.count(chains, "chain")
                                 + ", k = 900 events"),

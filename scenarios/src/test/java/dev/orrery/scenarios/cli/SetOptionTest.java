@@ -66,10 +66,10 @@ final class SetOptionTest {
                 "--out",
                 folder.toString());
         assertTrue(
-                outcome.out()
+                outcome.words()
                         .startsWith(
                                 "etcd with system.like=etcd-3.5, system.options.heartbeat=50ms,"
-                                        + " system.options.election-timeout=400ms..800ms, system.options.heartbeat=70ms  raft-kv"),
+                                        + " system.options.election-timeout=400ms..800ms, system.options.heartbeat=70ms raft-kv"),
                 outcome::toString);
     }
 

@@ -60,7 +60,7 @@ final class SummaryLinesTest {
 
     @Test
     void runThatStopsAtAViolationSaysThatThresholdsWereSkipped() {
-        String skipped = "thresholds not evaluated, because the run stopped at a violation (see --keep-going)";
+        String skipped = "- thresholds not evaluated, because the run stopped at a violation (see --keep-going)";
         assertTrue(run(BUG, "--set", THRESHOLD).contains(skipped));
         assertFalse(run(BUG).contains(skipped));
     }
@@ -72,7 +72,8 @@ final class SummaryLinesTest {
 
     @Test
     void overlappingLeadersAreLabelledTwoLeaders() {
-        List<String> lines = run("raft-leader-isolated", "--seed", "1", "--set", "system.options.check-quorum=false");
+        List<String> lines =
+                run("raft-leader-isolated", "--seed", "1", "--set", "system.options.check-quorum=false", "-v");
         assertTrue(
                 lines.stream().anyMatch(line -> line.matches("two leaders n\\d and n\\d .* 7\\.\\d+s,.*")),
                 lines::toString);
@@ -116,10 +117,12 @@ final class SummaryLinesTest {
                         folder.resolve("lock.yaml"),
                         "{name: lock, seed: 1, system: raft-lock, duration: 2s, workload: {name: critical-section, rate: 20/s}}")
                 .toString();
-        assertTrue(run(lock, "-v").toString().contains("(5 more not exercised)"));
-        assertTrue(
-                run(lock).toString().contains("(2 more not exercised)"),
-                () -> run(lock).toString());
+        assertEquals(
+                5,
+                run(lock, "-v").stream()
+                        .filter(line -> line.contains("not exercised"))
+                        .count());
+        assertTrue(run(lock, "--quiet").toString().contains("(2 more not exercised)"));
     }
 
     private long warnings(String... overrides) throws IOException {

@@ -68,7 +68,8 @@ final class SweepFindingsTest {
                 .out()
                 .lines()
                 .toList()) {
-            Matcher seeds = Pattern.compile("(\\d) (?:of \\d )?seeds?(?: \\((?:the smallest is )?|, smallest )0x(\\d)")
+            Matcher seeds = Pattern.compile(
+                            "(\\d) (?:of \\d )?seeds?(?: \\((?:the smallest is )?|, such as |: )0x(\\d)")
                     .matcher(line);
             List<Integer> found = seeds.find()
                     ? List.of(Integer.valueOf(seeds.group(1)), Integer.valueOf(seeds.group(2)))

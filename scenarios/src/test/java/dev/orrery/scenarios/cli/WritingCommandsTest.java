@@ -66,11 +66,6 @@ final class WritingCommandsTest {
                         command == WritingCommand.MERGE || seen.add(command.line.split(" ", 2)[0]));
     }
 
-    /** Omits the gallery, which runs two whole studies. */
-    static Stream<WritingCommand> quickFirstOfEachCommand() {
-        return firstOfEachCommand().filter(command -> command != WritingCommand.GALLERY);
-    }
-
     @Test
     void tableHasEveryCommandAndOutputOption() {
         assertEquals(List.of(), missing(CommandLineRun.commands()));
@@ -179,7 +174,7 @@ final class WritingCommandsTest {
     @ParameterizedTest
     @Tag("long")
     @Tag("reports")
-    @MethodSource("quickFirstOfEachCommand")
+    @MethodSource("firstOfEachCommand")
     void twoCommandsAtOnceLeaveAWholeResult(WritingCommand command) throws Exception {
         Path output = prepare(command);
         writeEarlierResult(command, output);

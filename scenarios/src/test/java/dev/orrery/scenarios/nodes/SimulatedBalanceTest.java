@@ -201,7 +201,10 @@ final class SimulatedBalanceTest {
         JsonNode row = simulate("upstream u { hash $uri; server a:1; server b:1; }", log(100, 30))
                 .at("/simulation/results/9");
         List<String> words = new ArrayList<>(List.of(
-                "run", directory.resolve("report/scenario.yaml").toString(), "--out=" + directory.resolve("runs")));
+                "run",
+                directory.resolve("report/scenario.yaml").toString(),
+                "-v",
+                "--out=" + directory.resolve("runs")));
         row.get("set").forEach(value -> words.add("--set=" + value.asString()));
         Outcome run = orrery(words.toArray(String[]::new));
         assertTrue(
@@ -227,7 +230,10 @@ final class SimulatedBalanceTest {
     void writtenScenarioRunsUnchanged() throws IOException {
         simulate("backend u~balance leastconn~server a x:1 check~server b x:2 check", log(20, 100));
         Outcome run = orrery(
-                "run", directory.resolve("report/scenario.yaml").toString(), "--out=" + directory.resolve("runs"));
+                "run",
+                directory.resolve("report/scenario.yaml").toString(),
+                "-v",
+                "--out=" + directory.resolve("runs"));
         assertTrue(
                 run.exitCode() == 0 && run.out().contains("20 ok") && !run.err().contains("warning"), run.toString());
     }

@@ -2,14 +2,14 @@
 system: {name: raft-kv, nodes: 5}
 workload: {name: register, rate: 20/s}
 faults: [{kill: {target: {role: follower, mode: fixed, value: 2}}, at: 5s}]
-#has PASSED  \d+ checks \(\d+ more not exercised\)
+#has PASSED .*
 ---
 # Raft, section 2: without a majority nothing is committed, and nothing is lost.
 system: {name: raft-kv, nodes: 5}
 workload: {name: register, rate: 20/s}
 faults: [{kill: {target: {role: follower, mode: fixed, value: 3}, restart-after: 4s}, at: 5s}]
-#has   unavailable 4\.\d+s starting at 5s
-#has .* only 2 of 5 voters ran.*
+#has   5s +4\.\d+s .*
+#has   only 2 of 5 voters ran +5s +9s
 #has PASSED .*
 ---
 # Raft, section 5.3: a command takes one round trip to the leader and one to a majority.
@@ -30,23 +30,22 @@ workload: {name: register, clients: 1, think: 100ms}
 system: {name: dynamo-kv, nodes: 3, options: {replicas: 3, read-quorum: 1, write-quorum: 3}}
 workload: {name: mv-register, clients: 200, rate: 200/s}
 faults: [{kill: {target: {nodes: [n3]}, restart-after: 5s}, at: 5s}]
-#has     write +3\d\d +3\d\d .*
-#has     read +\d+ +- .*
-#not   unavailable .*
+#has     write +3\d\d +2\.\d+% .*
+#has     read +\d+ +100% .*
+#not .*unavailable.*
 ---
 # Dynamo, section 4.5: with N = 3 and R = W = 2, one failure goes unnoticed.
 system: {name: dynamo-kv, nodes: 3, options: {replicas: 3, read-quorum: 2, write-quorum: 2}}
 workload: {name: mv-register, clients: 200, rate: 200/s}
 faults: [{kill: {target: {nodes: [n3]}, restart-after: 5s}, at: 5s}]
-#has PASSED  \d+ checks.*
+#has PASSED .*
 #not .*unavailable.*
 ---
 # Kleppmann, "How to do distributed locking": a holder that pauses beyond its lease still believes that it holds the lock.
 system: {name: central-lock, nodes: 2, options: {lease: 3s, fencing: false}}
 workload: {name: leader-election, clients: 2}
 faults: [{pause: {target: {role: holder}}, at: 5s, for: 6s}]
-#has   takeover    2s: .*
-#has   two leaders for up to 4s
+#has   election .* takeover 2s, several-holders 4s, .*
 ---
 # The Redlock specification: the lock works while a majority of the stores is up.
 system: {name: redlock, nodes: 6}
@@ -68,4 +67,4 @@ network: {latency: 20ms}
 disk: {write: 0s, sync: 0s}
 workload: {name: register, clients: 4, think: 0s}
 thresholds: {throughput: ">= 99/s"}
-#has   \S+ throughput  100/s, .*
+#has   \S+ throughput +100/s, .*

@@ -12,8 +12,6 @@ public enum OutputKind {
     SUMMARY,
     /** The playground or its site. */
     PLAY,
-    /** The manual's images. */
-    GALLERY,
     /** A generated scenario, such as a shrunk case. */
     CASE,
     /** A saved case in a directory of regression tests. Each failure is saved only once. */
