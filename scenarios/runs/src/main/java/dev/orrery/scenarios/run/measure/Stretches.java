@@ -58,13 +58,15 @@ final class Stretches {
 
     /**
      * Returns the index of the stretch in which a request was due, unless a lasting fault ended it before its timeout, or started in the
-     * first half of its wait. A request that had by then waited longer than any success of its stretch was already stuck, so it stays.
+     * first half of its wait. Under an earlier fault, a request that had by then waited longer than any success was already stuck, so it stays.
      */
     private int of(Request request, long[] longestSuccesses) {
         long due = request.dueAt();
         long wait = Math.min(request.latency(), request.timeout());
+        int own = of(due, due);
+        long usual = all.get(own).active().isEmpty() ? Long.MAX_VALUE : longestSuccesses[own];
         boolean wasEnded = request.missed() && wait < request.timeout();
-        return of(lastingStarts, due, due + (wasEnded ? wait : Math.min(wait / 2, longestSuccesses[of(due, due)])));
+        return of(lastingStarts, due, due + (wasEnded ? wait : Math.min(wait / 2, usual)));
     }
 
     /** Returns the index of the stretch in which the latest fault of a period started, or else in which the period starts. */
