@@ -12,7 +12,7 @@ inputs:
     description: Further options of `orrery sweep`, separated by spaces, such as --hunt --time-limit 10m.
     default: ""
   artifact:
-    description: The name of the artifact with the failures. Each use of this action in a workflow needs its own.
+    description: The name of the artifact with the failures. Its scenarios keep their environment values, so that you can replay them. Each use of this action in a workflow needs its own.
     default: orrery-failures
   archive:
     description: The address of the release's tar.gz, or its path.

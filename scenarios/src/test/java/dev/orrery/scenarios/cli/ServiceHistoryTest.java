@@ -52,6 +52,8 @@ final class ServiceHistoryTest extends ServiceRuns {
             0 # op write 0; op write 1 1 info; op read 1 # ``
             3 # op write 1 1 info; op read null # ``
             3 # op read null # ``
+            3 # op write 1; op read 1; for i in 1 2 3 4 5; do op read null 0.5 fail; done # ``
+            0 # op write 1; for i in 1 2 3 4 5; do op read null 0.5 fail; done; op read 1 # ``
             3 # op write 1; op read 1; sleep 2; op write 2 # faults: [{kill: idle, at: 1s}]
             3 # ORIGIN=1767225600000000000; op write 1; op read 1; sleep 3 # faults: [{kill: idle, at: 1s}]
             0 # ORIGIN=1767225600000000000; op write 1; sleep 3; op read 1 # faults: [{kill: idle, at: 1s}]

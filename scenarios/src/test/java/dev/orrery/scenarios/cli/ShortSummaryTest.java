@@ -273,6 +273,35 @@ final class ShortSummaryTest {
                 orrery("sweep", RAFT, "--seeds", "3", "--quiet", option).get(0).startsWith("PASSED"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"190ms, 1", "1s, 0"})
+    void sweepOfSeeds1To10ListsAFaultThatOnlySomeSeedsTested(String at, int expected) throws IOException {
+        List<String> lines = orrery(
+                "sweep",
+                "system: {name: raft-kv, nodes: 3}\nduration: 3s\nworkload: register\nfaults: [{pause: leader, for: 100ms, at: "
+                        + at + "}]",
+                "--seeds",
+                "1..10");
+        assertEquals(
+                expected,
+                lines.stream().filter(line -> line.startsWith("  untested")).count());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'[n1, n2, n3]', 1", "n1, 0"})
+    void comparisonOfSeeds0And1SaysIfItIsInconclusive(String killed, int expected) throws IOException {
+        List<String> lines = orrery(
+                "compare",
+                RAFT + "faults: [{kill: " + killed + ", at: 2s}]",
+                "--set",
+                "workload.rate=20/s",
+                "--seeds",
+                "2");
+        assertEquals(
+                expected,
+                lines.stream().filter(line -> line.startsWith("INCONCLUSIVE")).count());
+    }
+
     @Test
     void comparisonOfCachesWithSeeds0To2HasHitRatesAndNoOutageForAMiss() throws IOException {
         List<String> lines = orrery("compare", CACHES, "--set", "system.options.cache-size=5", "--seeds", "3");
