@@ -58,13 +58,13 @@ final class Stretches {
 
     /**
      * Returns the index of the stretch in which a request was due, unless a lasting fault ended it before its timeout, or started in the
-     * first half of its wait. Under an earlier fault, a request that had by then waited longer than any success was already stuck, so it stays.
+     * first half of its wait. Under an earlier fault, a request that had by then waited twice as long as the fastest success was already stuck, so it stays.
      */
-    private int of(Request request, long[] longestSuccesses) {
+    private int of(Request request, long[] fastestSuccesses) {
         long due = request.dueAt();
         long wait = Math.min(request.latency(), request.timeout());
         int own = of(due, due);
-        long usual = all.get(own).active().isEmpty() ? Long.MAX_VALUE : longestSuccesses[own];
+        long usual = all.get(own).active().isEmpty() ? Long.MAX_VALUE : 2 * fastestSuccesses[own];
         boolean wasEnded = request.missed() && wait < request.timeout();
         return of(lastingStarts, due, due + (wasEnded ? wait : Math.min(wait / 2, usual)));
     }
@@ -88,14 +88,15 @@ final class Stretches {
     List<List<Request>> divide(List<Request> requests) {
         List<List<Request>> divided = new ArrayList<>();
         all.forEach(stretch -> divided.add(new ArrayList<>()));
-        long[] longestSuccesses = new long[all.size()];
+        long[] fastestSuccesses = new long[all.size()];
         for (Request request : requests) {
             int index = of(request.dueAt(), request.dueAt());
             if (request.succeeded() && request.endedAt() < all.get(index).until()) {
-                longestSuccesses[index] = Math.max(longestSuccesses[index], request.latency());
+                long fastest = fastestSuccesses[index];
+                fastestSuccesses[index] = fastest == 0 ? request.latency() : Math.min(fastest, request.latency());
             }
         }
-        requests.forEach(request -> divided.get(of(request, longestSuccesses)).add(request));
+        requests.forEach(request -> divided.get(of(request, fastestSuccesses)).add(request));
         return divided;
     }
 }
