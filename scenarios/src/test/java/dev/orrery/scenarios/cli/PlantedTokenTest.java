@@ -75,7 +75,7 @@ final class PlantedTokenTest {
         // 'place' prints the keys that it is asked about, 'view' opens what 'report' writes, and 'play' embeds its
         // scenario to run it. 'maelstrom' starts 'run' with a program that gets no environment.
         untried.removeAll(Set.of("place", "view", "play", "maelstrom"));
-        assertEquals(Set.of("bench", "completion", "gallery", "help", "list", "mutants", "new", "schema"), untried);
+        assertEquals(Set.of("bench", "completion", "help", "list", "mutants", "new", "schema"), untried);
     }
 
     @Test

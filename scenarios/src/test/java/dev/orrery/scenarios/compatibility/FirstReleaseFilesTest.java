@@ -63,7 +63,7 @@ final class FirstReleaseFilesTest {
 
     @Test
     void failureOfTheFirstReleaseIsExplained() {
-        assertTrue(files.succeeds("explain", BUG, "--points", "2").out().contains("leader-completeness"));
+        assertTrue(files.replacing("explain", BUG, "--points", "2").out().contains("leader-completeness"));
     }
 
     @Test

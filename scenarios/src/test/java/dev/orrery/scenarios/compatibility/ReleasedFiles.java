@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 
 /** A copy of the files of a released version, with which commands run. */
 record ReleasedFiles(Path folder) {
-    private static final Pattern UNRECORDED =
-            Pattern.compile("cannot replace (.*?(junit\\.xml|compare.*part\\.json)): .* has no record");
+    private static final Pattern UNRECORDED = Pattern.compile("cannot replace (.*?): .* has no record");
 
     /** Copies the files of a version to a folder. */
     static ReleasedFiles copy(String version, Path folder) throws IOException {
@@ -57,15 +56,15 @@ record ReleasedFiles(Path folder) {
         return outcome;
     }
 
-    /** Runs a command on the files. As its errors advise, this first deletes a JUnit report or a comparison's state that has no record. */
-    Outcome run(String... words) {
-        Outcome outcome = runOnce(words);
+    /** Runs a command whose output exists. As its errors advise, this first deletes the files that the release wrote without a record. */
+    Outcome replacing(String... words) {
+        Outcome outcome = run(words);
         Matcher unrecorded = UNRECORDED.matcher(outcome.err());
-        return unrecorded.find() && Path.of(unrecorded.group(1)).toFile().delete() ? run(words) : outcome;
+        return unrecorded.find() && Path.of(unrecorded.group(1)).toFile().delete() ? replacing(words) : outcome;
     }
 
     /** Runs a command. Arguments that name one of the files, or a new one, become paths to it. */
-    private Outcome runOnce(String... words) {
+    Outcome run(String... words) {
         List<String> paths = new ArrayList<>();
         for (String word : words) {
             boolean isPath = word.contains("/")

@@ -57,7 +57,7 @@ final class SecondReleaseFilesTest {
 
     @Test
     void failureOfADatabaseIsExplained() {
-        assertTrue(files.succeeds("explain", "runs/broken-commits-shrunk/0x0")
+        assertTrue(files.replacing("explain", "runs/broken-commits-shrunk/0x0")
                 .out()
                 .contains("Necessary faults"));
     }

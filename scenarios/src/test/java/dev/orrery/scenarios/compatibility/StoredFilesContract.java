@@ -83,8 +83,8 @@ abstract class StoredFilesContract {
             0 | assess cluster.yaml --seeds 1 --out runs/
             0 | balance -n a,b,c -k keys.csv --no-charts --out runs/balance
             """)
-    void commandCanReplaceItsReleasedOutput(int exitCode, String command) {
-        Outcome outcome = files.run(command.split(" ", -1));
+    void commandReplacesItsReleasedOutputOnceUnrecordedFilesAreDeleted(int exitCode, String command) {
+        Outcome outcome = files.replacing(command.split(" ", -1));
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);
     }
 }

@@ -100,7 +100,7 @@ final class ThirdReleaseFilesTest {
 
     @Test
     void failureIsExplainedAndShrunk() {
-        assertShows("leader-completeness", files.succeeds("explain", "runs/bug/0x1", "--points", "2"));
+        assertShows("leader-completeness", files.replacing("explain", "runs/bug/0x1", "--points", "2"));
         assertShows("\"check\":\"fsynced-data-durable\"", files.succeeds("shrink", FSYNC, "--json"));
         assertShows("still fails fsynced-data-durable", files.run("replay", FSYNC + "/shrunk.yaml"));
     }
