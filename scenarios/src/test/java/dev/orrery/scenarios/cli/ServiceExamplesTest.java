@@ -59,7 +59,7 @@ final class ServiceExamplesTest extends ServiceRuns {
         String scenario = CLUSTERS.resolve(name + ".yaml").toString();
 
         String output = orrery(1, "sweep", scenario, "--seeds=20", "--fail-fast", "--jobs=1", "--out", file("sweep"));
-        int seed = Integer.decode(output.replaceFirst("(?s).* smallest (0x\\w+).*", "$1"));
+        int seed = Integer.decode(output.replaceFirst("(?s).* --seed (0x\\w+).*", "$1"));
 
         assertPair(name, seed, new Signature(check, shape), setting);
     }
@@ -75,7 +75,7 @@ final class ServiceExamplesTest extends ServiceRuns {
         String scenario = CLUSTERS.resolveSibling("locks/" + name + ".yaml").toString();
 
         String output = orrery(1, "sweep", scenario, "--seeds=10", "--fail-fast", "--jobs=1", "--out", file("sweep"));
-        String seed = output.replaceFirst("(?s).* smallest (0x\\w+).*", "$1");
+        String seed = output.replaceFirst("(?s).* --seed (0x\\w+).*", "$1");
 
         assertEquals(
                 Optional.of(check),

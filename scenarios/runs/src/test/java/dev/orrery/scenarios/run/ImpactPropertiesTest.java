@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -91,14 +92,25 @@ final class ImpactPropertiesTest {
     }
 
     private static long periodStart(FinishedRun run, Request request) {
-        long start = 0;
-        for (ExecutedFault fault : run.effectiveFaults()) {
-            start = fault.at() <= request.dueAt() + Math.min(request.latency(), request.timeout()) / 2
-                    ? Math.max(start, fault.at())
-                    : start;
-            start = fault.activeUntil() <= request.dueAt() ? Math.max(start, fault.activeUntil()) : start;
-        }
-        return start;
+        NavigableSet<Long> cuts = new TreeSet<>(List.of(0L, Long.MAX_VALUE));
+        run.effectiveFaults().forEach(fault -> cuts.addAll(List.of(fault.at(), fault.activeUntil())));
+        long due = request.dueAt();
+        long own = requireNonNull(cuts.floor(due));
+        long next = requireNonNull(cuts.higher(due));
+        long wait = Math.min(request.latency(), request.timeout());
+        long fastest = run.requests().ledger().all().stream()
+                .filter(other -> other.succeeded() && other.dueAt() >= own && other.endedAt() < next)
+                .mapToLong(Request::latency)
+                .min()
+                .orElse(0);
+        boolean isUnderAFault =
+                run.effectiveFaults().stream().anyMatch(fault -> fault.at() <= due && due < fault.activeUntil());
+        long inFlight = isUnderAFault ? Math.min(wait / 2, 2 * fastest) : wait / 2;
+        long reach = due + (request.missed() && wait < request.timeout() ? wait : inFlight);
+        return run.effectiveFaults().stream()
+                .mapToLong(ExecutedFault::at)
+                .filter(at -> at <= reach)
+                .reduce(own, Math::max);
     }
 
     @ParameterizedTest
