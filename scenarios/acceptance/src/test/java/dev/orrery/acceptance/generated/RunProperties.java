@@ -72,7 +72,9 @@ record RunProperties(Workspace space) {
     private void figuresAreTheSameEverywhere() throws IOException {
         Result run = space.run(0);
         String page = run.page("report.html");
-        Result terminal = space.orrery(Workspace.suggestions(page, "run").get(0));
+        Result terminal = space.orrery(
+                Stream.concat(Stream.of(Workspace.suggestions(page, "run").get(0)), Stream.of("-v"))
+                        .toArray());
         assertEquals(run.exitCode(), terminal.exitCode(), "reproduce");
         assertContains(terminal.out(), run.field("digest"));
         JsonNode requests = run.json().path("requests");
@@ -94,18 +96,18 @@ record RunProperties(Workspace space) {
                     String length = Pattern.quote(
                             Durations.brief(period.at("/outage/nanos").asLong()));
                     assertFalse(
-                            Pattern.compile("unavailable for up to " + length)
+                            Pattern.compile(", unavailable " + length)
                                     .matcher(output)
                                     .find(),
                             "an open outage is printed as exact");
                 }
             }
         }
-        // The terminal folds the other rows of the table sooner than the page does.
+        // The page folds some of the other rows, so it may lack the last columns.
         terminal.out()
                 .lines()
                 .filter(line -> line.startsWith("  no fault  "))
-                .forEach(row -> assertContains(page, row));
+                .forEach(row -> assertContains(page, row.replaceFirst("( +-)+$", "")));
     }
 
     private void measuredValueIsAValidLimit() throws IOException {

@@ -53,7 +53,8 @@ final class SweepProperties {
 
     SweepProperties(Workspace space) throws IOException {
         this.space = space;
-        whole = space.orrery("sweep", space.file, "--seeds", SEEDS, "--junit", space.directory.resolve("junit.xml"));
+        whole = space.orrery(
+                "sweep", space.file, "--seeds", SEEDS, "-v", "--junit", space.directory.resolve("junit.xml"));
     }
 
     List<Executable> all() {
