@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The default summaries are short, and their values are those of the metrics. Single runs use seed 1. */
+/** The default summaries are short, and show the same values as thresholds. Single runs use seed 1. */
 @Tag("slow")
 final class ShortSummaryTest {
     private static final String RAFT = """
