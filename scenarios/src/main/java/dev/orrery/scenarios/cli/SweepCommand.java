@@ -230,9 +230,10 @@ final class SweepCommand extends Subcommand {
                 : engine.run(argument.subject(), state.plan());
         Function<Seed, Reproduction> reproduction = argument.reproductions(out, List.of());
         Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, jobs.count());
+        boolean acceptsHunt = !argument.subject().scenario().system().hasServices();
         // The terminal shows the messages as the programs wrote them. Files and JSON hide private values.
         if (!json) {
-            new SweepOutput(output).end(new Summary(part), pace, coverage);
+            new SweepOutput(output).end(new Summary(part), pace, coverage, acceptsHunt);
         }
         part.tally()
                 .prepareReports(
@@ -241,7 +242,7 @@ final class SweepCommand extends Subcommand {
         Summary summary = new Summary(part);
         boolean kept = folder.keep(summary, FailureFolders.stored(summary));
         if (json) {
-            new SweepOutput(output).end(summary, pace, coverage);
+            new SweepOutput(output).end(summary, pace, coverage, acceptsHunt);
         }
         override.warnOfUnusedFiles();
 

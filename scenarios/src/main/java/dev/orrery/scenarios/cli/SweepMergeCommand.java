@@ -76,7 +76,7 @@ final class SweepMergeCommand extends Subcommand {
         CommandOutput output = outputOptions.of(json);
         output.printDetail(summary.plan().scenario() + "  seeds "
                 + summary.plan().seeds() + ", merged from " + Format.count(parts.size(), "part"));
-        new SweepOutput(output).end(summary, null, coverage);
+        new SweepOutput(output).end(summary, null, coverage, /* acceptsHunt= */ false);
         output.printPath("report", folder.report());
         output.printPath("summary", folder.summary());
         return ExitCode.of(summary.verdict());

@@ -40,6 +40,15 @@ final class ServiceHistoryTest extends ServiceRuns {
                 """.formatted(run, verify, keys));
     }
 
+    @Test
+    void sweepOfSeeds0And1SuggestsNoHunt() throws IOException {
+        record(0, "op write 1; op read 1", "true", "");
+        assertEquals(
+                -1,
+                orrery(0, "sweep", file("own.yaml"), "--seeds", "2", "--out", file("out"))
+                        .indexOf("--hunt"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
             0 # op write 1; op read 1 # ``

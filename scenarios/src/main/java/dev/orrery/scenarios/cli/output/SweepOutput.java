@@ -30,8 +30,9 @@ public record SweepOutput(CommandOutput output) {
      *
      * @param pace the speed; null to omit it
      * @param coverage whether to print what no run has tried
+     * @param acceptsHunt whether the command and its scenario accept {@code --hunt}
      */
-    public void end(Summary summary, @Nullable Pace pace, boolean coverage) {
+    public void end(Summary summary, @Nullable Pace pace, boolean coverage, boolean acceptsHunt) {
         if (output.json()) {
             SummaryJson.write(summary, pace, output.out());
             output.out().flush();
@@ -44,7 +45,8 @@ public record SweepOutput(CommandOutput output) {
             }
             output.printDetail("");
             output.printWrapped(output.symbols().warnings(summary.warnings()));
-            boolean canHunt = summary.verdict() == Verdict.PASS
+            boolean canHunt = acceptsHunt
+                    && summary.verdict() == Verdict.PASS
                     && summary.hunt() == null
                     && !summary.expectsFailure()
                     && !output.quiet();
