@@ -20,8 +20,9 @@
 
   <!--
     Each module depends only on modules above it:
-      maelstrom, native, algorithms, runs -> sim-core
+      maelstrom, native, algorithms, report-data -> sim-core
       real -> algorithms, native
+      runs -> report-data
       reports -> runs
       balance -> reports, algorithms
       bench, studies, junit -> algorithms, runs (junit also on reports, and studies on bench)
@@ -35,6 +36,7 @@
     <module>sim-core/native</module>
     <module>algorithms</module>
     <module>algorithms/real</module>
+    <module>reports/data</module>
     <module>scenarios/runs</module>
     <module>reports</module>
     <module>reports/balance</module>
@@ -142,6 +144,11 @@
       <dependency>
         <groupId>dev.orrery</groupId>
         <artifactId>algorithms</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>report-data</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -309,7 +316,7 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- The jar of runs contains these two libraries, but `mvn test` and IDEs use its classes without building the jar. -->
+    <!-- The jar of report-data contains these two libraries, but `mvn test` and IDEs use its classes without building the jar. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
@@ -376,6 +383,28 @@
         <plugin>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>${antrun-plugin.version}</version>
+          <executions>
+            <!-- Gives a shaded jar that is unchanged its earlier time back. Otherwise, Maven compiles all later modules again. -->
+            <execution>
+              <id>keep-time</id>
+              <phase>none</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <target>
+                  <property name="jar" value="${project.build.finalName}.jar"/>
+                  <property name="previous" value="${project.build.directory}/previous"/>
+                  <copy todir="${previous}" overwrite="true">
+                    <fileset file="${project.build.directory}/${jar}">
+                      <different targetdir="${previous}" ignoreFileTimes="true"/>
+                    </fileset>
+                  </copy>
+                  <copy file="${previous}/${jar}" todir="${project.build.directory}" overwrite="true" preservelastmodified="true"/>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
 
         <plugin>

@@ -61,7 +61,7 @@
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>
-          <sourcepath>${api.sources};../../sim-core/target/api-sources;../runs/target/api-sources</sourcepath>
+          <sourcepath>${api.sources};../../sim-core/target/api-sources;../../reports/data/target/api-sources;../runs/target/api-sources</sourcepath>
           <overview>src/main/javadoc/overview.html</overview>
         </configuration>
       </plugin>

@@ -22,7 +22,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.orrery</groupId>
-      <artifactId>sim-core</artifactId>
+      <artifactId>report-data</artifactId>
     </dependency>
     <!-- Reads scenarios. -->
     <dependency>
@@ -41,19 +41,6 @@
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
-    </dependency>
-    <!-- Gzip and CSV. They are optional because the jar contains relocated copies. -->
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-compress</artifactId>
-      <scope>compile</scope>
-      <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>de.siegmar</groupId>
-      <artifactId>fastcsv</artifactId>
-      <scope>compile</scope>
-      <optional>true</optional>
     </dependency>
     <!-- Reads class files, and adds the probes that find suspect lines. The jar contains a relocated copy. -->
     <dependency>
@@ -145,10 +132,7 @@
           </execution>
         </executions>
       </plugin>
-      <!--
-        Programs under test bring their own versions of these libraries, and Commons Compress fails with an older Commons IO.
-        So the jar contains the classes that it uses under another name.
-      -->
+      <!-- Programs under test bring their own version of ASM, so the jar contains the classes that it uses under another name. -->
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
@@ -162,30 +146,10 @@
               <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>
-                  <include>commons-io:commons-io</include>
-                  <include>de.siegmar:fastcsv</include>
-                  <include>org.apache.commons:*</include>
                   <include>org.ow2.asm:asm</include>
                 </includes>
               </artifactSet>
               <filters>
-                <filter>
-                  <artifact>*:commons-*</artifact>
-                  <excludes>
-                    <!-- The same Apache licence as in META-INF/LICENSE. -->
-                    <exclude>META-INF/LICENSE.txt</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/versions/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>de.siegmar:fastcsv</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                    <!-- Its licence is in META-INF/licenses/FastCSV.txt. -->
-                    <exclude>META-INF/**</exclude>
-                  </excludes>
-                </filter>
                 <filter>
                   <artifact>org.ow2.asm:asm</artifact>
                   <excludes>
@@ -197,23 +161,10 @@
               </filters>
               <relocations>
                 <relocation>
-                  <pattern>org.apache.commons</pattern>
-                  <shadedPattern>orrery.shaded.commons</shadedPattern>
-                </relocation>
-                <relocation>
-                  <pattern>de.siegmar.fastcsv</pattern>
-                  <shadedPattern>orrery.shaded.fastcsv</shadedPattern>
-                </relocation>
-                <relocation>
                   <pattern>org.objectweb.asm</pattern>
                   <shadedPattern>orrery.shaded.asm</shadedPattern>
                 </relocation>
               </relocations>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/NOTICE.txt</resource>
-                </transformer>
-              </transformers>
             </configuration>
           </execution>
         </executions>
@@ -247,25 +198,9 @@
               </target>
             </configuration>
           </execution>
-          <!-- After shading, an unchanged jar gets its earlier time back. Otherwise, Maven compiles all later modules again. -->
           <execution>
             <id>keep-time</id>
             <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <property name="jar" value="${project.build.finalName}.jar"/>
-                <property name="previous" value="${project.build.directory}/previous"/>
-                <copy todir="${previous}" overwrite="true">
-                  <fileset file="${project.build.directory}/${jar}">
-                    <different targetdir="${previous}" ignoreFileTimes="true"/>
-                  </fileset>
-                </copy>
-                <copy file="${previous}/${jar}" todir="${project.build.directory}" overwrite="true" preservelastmodified="true"/>
-              </target>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,6 +1,6 @@
 package dev.orrery.reports.export;
 
-import static dev.orrery.scenarios.document.JsonText.object;
+import static dev.orrery.reports.document.JsonText.object;
 
 import dev.orrery.reports.trace.Json;
 import dev.orrery.reports.trace.TraceEvent;

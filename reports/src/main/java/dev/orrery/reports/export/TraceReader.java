@@ -1,7 +1,7 @@
 package dev.orrery.reports.export;
 
+import dev.orrery.reports.document.JsonReader;
 import dev.orrery.reports.trace.TraceEvent;
-import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.sim.trace.TraceHeader;
 import java.io.BufferedReader;
 import java.io.IOException;

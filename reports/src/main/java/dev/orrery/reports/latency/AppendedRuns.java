@@ -1,8 +1,8 @@
 package dev.orrery.reports.latency;
 
+import dev.orrery.reports.log.RunSplitter;
+import dev.orrery.reports.log.RunSplitter.Run;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.log.RunSplitter;
-import dev.orrery.scenarios.log.RunSplitter.Run;
 import dev.orrery.sim.request.Request.Outcome;
 import java.util.List;
 import java.util.stream.Stream;

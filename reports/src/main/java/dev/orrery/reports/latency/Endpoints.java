@@ -1,6 +1,6 @@
 package dev.orrery.reports.latency;
 
-import dev.orrery.scenarios.log.Memo;
+import dev.orrery.reports.log.Memo;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,10 +1,10 @@
 package dev.orrery.reports.latency;
 
+import dev.orrery.reports.log.RequestKind;
 import dev.orrery.reports.series.Spectrum;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.log.RequestKind;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.RandomStream;

@@ -1,8 +1,8 @@
 package dev.orrery.reports.latency;
 
-import static dev.orrery.scenarios.document.JsonText.object;
+import static dev.orrery.reports.document.JsonText.object;
 
-import dev.orrery.scenarios.log.RequestKind;
+import dev.orrery.reports.log.RequestKind;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.request.RequestCounts;

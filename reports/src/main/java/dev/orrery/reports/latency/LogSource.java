@@ -1,10 +1,10 @@
 package dev.orrery.reports.latency;
 
+import dev.orrery.reports.log.LogField;
+import dev.orrery.reports.log.LogPeriod;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.history.TimedHistory;
-import dev.orrery.scenarios.log.LogField;
-import dev.orrery.scenarios.log.LogPeriod;
-import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;

@@ -1,17 +1,17 @@
 package dev.orrery.reports.latency;
 
-import static dev.orrery.scenarios.log.LoggedRequest.UNKNOWN;
+import static dev.orrery.reports.log.LoggedRequest.UNKNOWN;
 
+import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.log.LogField;
+import dev.orrery.reports.log.LoggedRequest;
+import dev.orrery.reports.log.Memo;
+import dev.orrery.reports.log.RequestKind;
+import dev.orrery.reports.log.RequestReader;
+import dev.orrery.reports.log.RunSplitter;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.history.TimedHistory;
-import dev.orrery.scenarios.input.InvalidLineException;
-import dev.orrery.scenarios.log.LogField;
-import dev.orrery.scenarios.log.LoggedRequest;
-import dev.orrery.scenarios.log.Memo;
-import dev.orrery.scenarios.log.RequestKind;
-import dev.orrery.scenarios.log.RequestReader;
-import dev.orrery.scenarios.log.RunSplitter;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;

@@ -1,7 +1,7 @@
 package dev.orrery.reports.latency;
 
-import dev.orrery.scenarios.queueing.ServerLog;
-import dev.orrery.scenarios.queueing.ServerModel;
+import dev.orrery.reports.queueing.ServerLog;
+import dev.orrery.reports.queueing.ServerModel;
 import dev.orrery.scenarios.result.LatencyFigures;
 import java.util.Arrays;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.orrery.reports.page;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.result.RunResult;

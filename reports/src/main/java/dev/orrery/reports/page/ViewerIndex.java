@@ -1,8 +1,8 @@
 package dev.orrery.reports.page;
 
+import dev.orrery.reports.document.JsonReader;
 import dev.orrery.reports.trace.Json;
 import dev.orrery.reports.trace.PackedTrace;
-import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;

@@ -1,8 +1,8 @@
 package dev.orrery.reports.sharing;
 
+import dev.orrery.reports.document.JsonReader;
 import dev.orrery.reports.trace.Json;
 import dev.orrery.scenarios.Secrets;
-import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Mapping;

@@ -1,6 +1,6 @@
 package dev.orrery.reports.trace;
 
-import dev.orrery.scenarios.document.JsonReader;
+import dev.orrery.reports.document.JsonReader;
 import dev.orrery.scenarios.migration.Migration;
 import java.util.Map;
 import java.util.function.UnaryOperator;

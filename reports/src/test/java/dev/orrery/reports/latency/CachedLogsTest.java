@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.scenarios.log.RequestKind;
+import dev.orrery.reports.log.RequestKind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.plot.AxisLayout;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.log.LogOptions;
-import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.random.RandomStream;

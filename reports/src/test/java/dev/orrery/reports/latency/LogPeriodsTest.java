@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.plot.TimeFrame;
-import dev.orrery.scenarios.input.InvalidLineException;
-import dev.orrery.scenarios.log.LogOptions;
-import dev.orrery.scenarios.log.RequestReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static dev.orrery.reports.latency.LogAnalysisTest.analysis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.orrery.scenarios.input.InvalidLineException;
+import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.scenarios.result.Verdict;
 import java.io.IOException;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.orrery.reports.latency;
 import static dev.orrery.reports.latency.LogAnalysisTest.analysis;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.orrery.scenarios.log.LogOptions;
-import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.scenarios.result.Verdict;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

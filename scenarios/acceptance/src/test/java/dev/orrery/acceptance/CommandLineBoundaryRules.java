@@ -4,8 +4,8 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.seeds.ParallelRuns;
 import dev.orrery.sim.Simulation;

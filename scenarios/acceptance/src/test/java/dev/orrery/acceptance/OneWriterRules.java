@@ -17,7 +17,7 @@ final class OneWriterRules {
             "|",
             "sim.runtime.TemporaryFiles",
             "reports.chart.Fonts",
-            "scenarios.keys.KeyStore",
+            "reports.keys.KeyStore",
             "scenarios.export.TraceFormat",
             "scenarios.link.Linker",
             "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios;
 
+import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;

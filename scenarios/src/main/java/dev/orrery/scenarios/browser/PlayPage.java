@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.browser;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;

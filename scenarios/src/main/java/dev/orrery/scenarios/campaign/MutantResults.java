@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.campaign;
 
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.coverage.Holes.Hole;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.HistoryArgument;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.output.CommandOutput;
@@ -7,7 +8,6 @@ import dev.orrery.scenarios.cli.output.HistorySummary;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.history.CheckRequest;
 import dev.orrery.scenarios.history.CheckedHistory;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.source.HistorySource;
 import java.util.List;

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.input.UnreadableFileException;
+import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
@@ -18,11 +20,9 @@ import dev.orrery.scenarios.compare.ComparisonJson;
 import dev.orrery.scenarios.compare.Variant;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.scenarios.log.LogOptions;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioSource;

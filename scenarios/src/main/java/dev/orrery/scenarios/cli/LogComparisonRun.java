@@ -1,8 +1,10 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.latency.LogComparison;
 import dev.orrery.reports.latency.LogReport;
 import dev.orrery.reports.latency.RequestTable;
+import dev.orrery.reports.log.LogOptions;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.LogSummary;
 import dev.orrery.scenarios.folder.Draft;
@@ -10,9 +12,7 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.log.LogOptions;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,13 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.input.LatencyUnit;
+import dev.orrery.reports.input.TextStream;
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.latency.LogAnalysis;
 import dev.orrery.reports.latency.RequestTable;
+import dev.orrery.reports.log.LogDetector;
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.cli.options.LogFormatOption;
 import dev.orrery.scenarios.cli.output.CommandOutput;
@@ -9,13 +15,7 @@ import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.FolderName;
 import dev.orrery.scenarios.history.HistoryFile;
-import dev.orrery.scenarios.input.LatencyUnit;
-import dev.orrery.scenarios.input.TextStream;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.log.LogDetector;
-import dev.orrery.scenarios.log.LogOptions;
-import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.scenarios.placement.KeyFile;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.io.IOException;

@@ -1,9 +1,13 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.Report;
+import dev.orrery.reports.input.LatencyUnit;
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.latency.LogReport;
 import dev.orrery.reports.latency.LogThresholds;
 import dev.orrery.reports.latency.RequestTable;
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.LogPeriod;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Threshold;
@@ -17,11 +21,7 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.TimedHistory;
-import dev.orrery.scenarios.input.LatencyUnit;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.scenarios.log.LogOptions;
-import dev.orrery.scenarios.log.LogPeriod;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.scenarios.source.HistorySource;
 import dev.orrery.scenarios.source.ScenarioSource;

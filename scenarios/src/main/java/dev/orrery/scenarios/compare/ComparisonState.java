@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.compare;
 
+import dev.orrery.reports.document.Codec;
+import dev.orrery.reports.document.Document;
 import dev.orrery.scenarios.compare.VariantCurves.Sums;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.Document;
 import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;

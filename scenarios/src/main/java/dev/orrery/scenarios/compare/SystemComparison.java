@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.compare;
 
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
@@ -8,7 +9,6 @@ import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.result.LatencyFigures;

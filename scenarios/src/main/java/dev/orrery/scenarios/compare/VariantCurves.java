@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.compare;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.series.TimeWindows;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import java.util.ArrayList;

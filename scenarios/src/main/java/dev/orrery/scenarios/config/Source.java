@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.config;
 
-import dev.orrery.scenarios.input.NotTextException;
-import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.reports.input.NotTextException;
+import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.YamlReader;
 import java.util.regex.Pattern;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.export;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.export.Window;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.replay.Replay;

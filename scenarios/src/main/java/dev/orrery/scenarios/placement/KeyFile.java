@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.placement;
 
+import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.input.InvalidLineException;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,8 @@ package dev.orrery.scenarios.placement;
 
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
+import dev.orrery.reports.keys.FingerprintIndex;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.keys.FingerprintIndex;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -2,14 +2,14 @@ package dev.orrery.scenarios.placement;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
+import dev.orrery.reports.input.TextDecoder;
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.nodes.NodeFile;
 import dev.orrery.reports.nodes.NodeFileException;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.PlainList;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.input.TextDecoder;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

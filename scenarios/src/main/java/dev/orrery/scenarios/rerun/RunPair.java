@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.rerun;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.scenarios.diff.ComparedRun;
 import dev.orrery.scenarios.diff.RunDifference;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.StoredComparison;
 import dev.orrery.scenarios.invocation.UsageException;

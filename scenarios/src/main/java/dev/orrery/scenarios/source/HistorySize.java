@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.source;
 
+import dev.orrery.reports.input.Lines;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.input.Lines;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,17 +1,17 @@
 package dev.orrery.scenarios.source;
 
+import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.input.NotTextException;
+import dev.orrery.reports.input.TextDecoder;
+import dev.orrery.reports.input.UnreadableFileException;
+import dev.orrery.reports.log.LogDetector;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.history.format.HistoryFormat;
-import dev.orrery.scenarios.input.InvalidLineException;
-import dev.orrery.scenarios.input.NotTextException;
-import dev.orrery.scenarios.input.TextDecoder;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
-import dev.orrery.scenarios.log.LogDetector;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.source;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.language.Problem;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.source;
 
+import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.ReleaseDefaults;
@@ -10,7 +11,6 @@ import dev.orrery.scenarios.corpus.TestNote;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.RunProject;
 import dev.orrery.scenarios.folder.SavedRun;
-import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.InputNotes;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.sweep;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.plot.LinePlot.Point;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.sim.random.Seed;
 import java.math.BigDecimal;

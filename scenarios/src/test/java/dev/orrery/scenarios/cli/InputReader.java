@@ -2,10 +2,10 @@ package dev.orrery.scenarios.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.orrery.reports.keys.KeyFields;
+import dev.orrery.reports.keys.KeyReader;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OverrideOption;
-import dev.orrery.scenarios.keys.KeyFields;
-import dev.orrery.scenarios.keys.KeyReader;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.placement.NodeList;
 import dev.orrery.scenarios.source.HistorySource;

@@ -3,7 +3,7 @@ package dev.orrery.scenarios.gallery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.golden.GoldenFile;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.orrery.scenarios.nodes;
 
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.ChosenPlacement;
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.balance.ChosenPlacement;
-import dev.orrery.scenarios.input.UnreadableFileException;
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import java.nio.file.Files;
 import java.nio.file.Path;

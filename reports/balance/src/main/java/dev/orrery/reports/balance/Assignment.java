@@ -7,7 +7,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.algorithms.hashing.Spillover;
-import dev.orrery.scenarios.keys.KeyCounts;
+import dev.orrery.reports.keys.KeyCounts;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.reports.latency.LogFindings;
+import dev.orrery.reports.log.LoggedRequest;
+import dev.orrery.reports.log.RequestReader;
+import dev.orrery.reports.queueing.ServerLog;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.log.LoggedRequest;
-import dev.orrery.scenarios.log.RequestReader;
-import dev.orrery.scenarios.queueing.ServerLog;
 import dev.orrery.sim.history.ControlCharacters;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,14 +1,14 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.log.LogField;
+import dev.orrery.reports.log.LoggedRequest;
+import dev.orrery.reports.log.Memo;
+import dev.orrery.reports.log.RequestKind;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.NodeGroup.Reach;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.log.LogField;
-import dev.orrery.scenarios.log.LoggedRequest;
-import dev.orrery.scenarios.log.Memo;
-import dev.orrery.scenarios.log.RequestKind;
-import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.sim.history.ControlCharacters;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

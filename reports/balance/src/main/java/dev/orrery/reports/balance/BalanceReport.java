@@ -1,10 +1,10 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.reports.chart.PlotFiles;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;

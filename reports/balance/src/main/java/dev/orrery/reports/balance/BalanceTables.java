@@ -12,7 +12,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.reports.balance.Assignment.Usage;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.balance.Movement.Transfer;
-import dev.orrery.scenarios.keys.KeyCounts;
+import dev.orrery.reports.keys.KeyCounts;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

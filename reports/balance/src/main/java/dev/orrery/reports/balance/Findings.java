@@ -5,9 +5,9 @@ import static dev.orrery.reports.text.Format.times;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.keys.KeyCounts;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.keys.KeyCounts;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

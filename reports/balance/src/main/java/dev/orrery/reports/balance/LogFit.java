@@ -1,9 +1,9 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.reports.balance.Prediction.Run;
+import dev.orrery.reports.log.LoggedRequest;
+import dev.orrery.reports.log.RequestKind;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.log.LoggedRequest;
-import dev.orrery.scenarios.log.RequestKind;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.time.Durations;

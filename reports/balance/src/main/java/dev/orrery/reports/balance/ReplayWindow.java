@@ -1,14 +1,14 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.reports.log.LoggedRequest;
+import dev.orrery.reports.log.RequestKind;
+import dev.orrery.reports.log.RequestReader;
+import dev.orrery.reports.log.RunSplitter;
+import dev.orrery.reports.queueing.ServerLog;
+import dev.orrery.reports.queueing.ServerLog.Visit;
 import dev.orrery.scenarios.language.form.Flow;
-import dev.orrery.scenarios.log.LoggedRequest;
-import dev.orrery.scenarios.log.RequestKind;
-import dev.orrery.scenarios.log.RequestReader;
-import dev.orrery.scenarios.log.RunSplitter;
 import dev.orrery.scenarios.measured.ArrivalSample;
 import dev.orrery.scenarios.measured.MeasurementException;
-import dev.orrery.scenarios.queueing.ServerLog;
-import dev.orrery.scenarios.queueing.ServerLog.Visit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

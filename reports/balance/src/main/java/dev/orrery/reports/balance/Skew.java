@@ -2,7 +2,7 @@ package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
-import dev.orrery.scenarios.keys.KeyCounts;
+import dev.orrery.reports.keys.KeyCounts;
 import dev.orrery.sim.random.Mix;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.orrery.reports.nodes;
 
-import dev.orrery.scenarios.log.RequestReader;
+import dev.orrery.reports.log.RequestReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.orrery.reports.nodes;
 
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Server;
+import dev.orrery.reports.input.NginxTokens;
 import dev.orrery.reports.nodes.BalancerSettings.HashKey;
-import dev.orrery.scenarios.input.NginxTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

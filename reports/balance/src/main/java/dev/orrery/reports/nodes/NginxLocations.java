@@ -2,8 +2,8 @@ package dev.orrery.reports.nodes;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.orrery.reports.input.Lines;
 import dev.orrery.reports.nodes.NodeGroup.Reach;
-import dev.orrery.scenarios.input.Lines;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

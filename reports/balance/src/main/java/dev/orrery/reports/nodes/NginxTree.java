@@ -1,6 +1,6 @@
 package dev.orrery.reports.nodes;
 
-import dev.orrery.scenarios.input.NginxTokens;
+import dev.orrery.reports.input.NginxTokens;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

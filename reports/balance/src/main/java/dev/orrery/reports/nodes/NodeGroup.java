@@ -5,7 +5,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.Server;
 import dev.orrery.algorithms.hashing.ServerList;
-import dev.orrery.scenarios.input.Lines;
+import dev.orrery.reports.input.Lines;
 import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
-import dev.orrery.scenarios.keys.KeyCounts;
-import dev.orrery.scenarios.keys.KeyFields;
-import dev.orrery.scenarios.keys.KeyReader;
+import dev.orrery.reports.keys.KeyCounts;
+import dev.orrery.reports.keys.KeyFields;
+import dev.orrery.reports.keys.KeyReader;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.corpus;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;

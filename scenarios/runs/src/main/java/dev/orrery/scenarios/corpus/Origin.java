@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.corpus;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.scenarios.ReleaseDefaults;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.shrink.FailureRate;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;

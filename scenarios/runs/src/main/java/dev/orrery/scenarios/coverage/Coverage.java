@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.coverage;
 
-import static dev.orrery.scenarios.document.Codec.NUMBER;
-import static dev.orrery.scenarios.document.Codec.map;
+import static dev.orrery.reports.document.Codec.NUMBER;
+import static dev.orrery.reports.document.Codec.map;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;

@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.explain;
 
-import static dev.orrery.scenarios.document.Codec.INDEX;
-import static dev.orrery.scenarios.document.Codec.NUMBER;
-import static dev.orrery.scenarios.document.Codec.TEXT;
+import static dev.orrery.reports.document.Codec.INDEX;
+import static dev.orrery.reports.document.Codec.NUMBER;
+import static dev.orrery.reports.document.Codec.TEXT;
 
+import dev.orrery.reports.document.Codec;
+import dev.orrery.reports.document.Keys;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.run.observe.RunOptions.Reseeding;
 import dev.orrery.sim.random.Mix;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.explain;
 
+import dev.orrery.reports.document.Codec;
+import dev.orrery.reports.document.Keys;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.explain.LineCounts.Executed;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;

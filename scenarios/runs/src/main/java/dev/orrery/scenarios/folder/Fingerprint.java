@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.folder;
 
+import dev.orrery.reports.document.Codec;
+import dev.orrery.reports.document.Keys;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.SystemSpec;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.Keys;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.check.Counted;

@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.folder;
 
-import static dev.orrery.scenarios.document.Codec.NUMBER;
+import static dev.orrery.reports.document.Codec.NUMBER;
 
+import dev.orrery.reports.document.Codec;
+import dev.orrery.reports.document.InvalidDocumentException;
+import dev.orrery.reports.document.JsonReader;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.InvalidDocumentException;
-import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.explain.FailureProbability;
 import dev.orrery.scenarios.run.NodeLog;
 import java.io.IOException;

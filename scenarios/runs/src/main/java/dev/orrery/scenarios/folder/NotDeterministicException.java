@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.folder;
 
-import dev.orrery.scenarios.document.Codec;
+import dev.orrery.reports.document.Codec;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.RunResult;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.folder;
 
+import dev.orrery.reports.document.InvalidDocumentException;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.document.InvalidDocumentException;
 import dev.orrery.scenarios.explore.PathTrace;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.ResultDocument;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.history;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.ResultJson;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.history;
 
+import dev.orrery.reports.input.LatencyUnit;
 import dev.orrery.scenarios.history.format.HistoryFormat;
-import dev.orrery.scenarios.input.LatencyUnit;
 import dev.orrery.scenarios.measured.MeasurementException;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.language;
 
-import dev.orrery.scenarios.input.NotTextException;
-import dev.orrery.scenarios.input.TextDecoder;
+import dev.orrery.reports.input.NotTextException;
+import dev.orrery.reports.input.TextDecoder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

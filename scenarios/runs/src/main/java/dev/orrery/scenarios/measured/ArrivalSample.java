@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.measured;
 
-import dev.orrery.scenarios.input.Lines;
+import dev.orrery.reports.input.Lines;
+import dev.orrery.reports.log.LogField;
+import dev.orrery.reports.log.LoggedRequest;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.form.Flow;
-import dev.orrery.scenarios.log.LogField;
-import dev.orrery.scenarios.log.LoggedRequest;
-import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.time.Durations;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.measured;
 
-import dev.orrery.scenarios.keys.KeyCounts;
+import dev.orrery.reports.keys.KeyCounts;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.sim.check.Counted;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.measured;
 
-import dev.orrery.scenarios.input.LatencyUnit;
+import dev.orrery.reports.input.LatencyUnit;
 import dev.orrery.scenarios.language.Problem;
 import java.math.BigInteger;
 import java.text.Normalizer;

@@ -2,7 +2,7 @@ package dev.orrery.scenarios.measured;
 
 import static dev.orrery.scenarios.language.Problem.quoted;
 
-import dev.orrery.scenarios.input.LatencyUnit;
+import dev.orrery.reports.input.LatencyUnit;
 import dev.orrery.scenarios.measured.TextTable.Row;
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.measured;
 
-import dev.orrery.scenarios.input.CsvRow;
+import dev.orrery.reports.input.CsvRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.ListIterator;

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.migration;
 
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.sim.latency.LatencyPart;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;

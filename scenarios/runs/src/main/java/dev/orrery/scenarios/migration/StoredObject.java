@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.migration;
 
-import dev.orrery.scenarios.document.JsonReader;
+import dev.orrery.reports.document.JsonReader;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.replay;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.scenarios.StandingCheck;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.explore.PathTrace;
 import dev.orrery.scenarios.replay.TraceFile.End;
 import dev.orrery.scenarios.result.RunResult;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.replay;
 
-import dev.orrery.scenarios.document.Codec;
+import dev.orrery.reports.document.Codec;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.trace.TraceHeader;
 import java.io.BufferedInputStream;

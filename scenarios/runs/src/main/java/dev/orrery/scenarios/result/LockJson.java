@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.result;
 
-import static dev.orrery.scenarios.document.Codec.NUMBER;
-import static dev.orrery.scenarios.document.Codec.TEXT;
-import static dev.orrery.scenarios.document.Codec.list;
-import static dev.orrery.scenarios.document.Codec.object;
+import static dev.orrery.reports.document.Codec.NUMBER;
+import static dev.orrery.reports.document.Codec.TEXT;
+import static dev.orrery.reports.document.Codec.list;
+import static dev.orrery.reports.document.Codec.object;
 
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.Keys;
+import dev.orrery.reports.document.Codec;
+import dev.orrery.reports.document.Keys;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.JobRuns.Period;
 import dev.orrery.sim.exhibit.Leadership;

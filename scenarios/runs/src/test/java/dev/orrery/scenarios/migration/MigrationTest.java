@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.orrery.reports.document.JsonReader;
 import dev.orrery.scenarios.ReleaseDefaults;
-import dev.orrery.scenarios.document.JsonReader;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import java.util.List;

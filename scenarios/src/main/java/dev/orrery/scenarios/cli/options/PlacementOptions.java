@@ -2,8 +2,8 @@ package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
 import dev.orrery.reports.balance.ChosenPlacement;
+import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.input.UnreadableFileException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.placement.PlacementChooser;
 import dev.orrery.sim.history.ControlCharacters;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.replay.LineDifference;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.rerun.RecordedRun;

@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.cli.output;
 
+import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.series.BackendTable;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.reports.wording.RunWording;
-import dev.orrery.scenarios.document.Codec;
 import dev.orrery.scenarios.result.CapacityFigures;
 import dev.orrery.scenarios.result.CapacityFigures.ServerLoad;
 import dev.orrery.scenarios.result.ExecutedPlan;

@@ -1,10 +1,10 @@
 package dev.orrery.play.engine;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.reports.document.Codec;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.campaign.MutantFamily;
-import dev.orrery.scenarios.document.Codec;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.keys.PlannedOperationKeys;
 import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.sim.system.Invocation;

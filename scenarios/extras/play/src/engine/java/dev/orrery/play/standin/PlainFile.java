@@ -1,6 +1,6 @@
 package dev.orrery.play.standin;
 
-import dev.orrery.scenarios.input.TextStream;
+import dev.orrery.reports.input.TextStream;
 import java.io.InputStream;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.history.format;
 
-import dev.orrery.scenarios.input.Cells;
-import dev.orrery.scenarios.input.CsvRow;
-import dev.orrery.scenarios.input.CsvRow.Cell;
+import dev.orrery.reports.input.Cells;
+import dev.orrery.reports.input.CsvRow;
+import dev.orrery.reports.input.CsvRow.Cell;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.file.HistoryAssembler;
 import dev.orrery.sim.history.file.HistoryText;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.history.format;
 
-import dev.orrery.scenarios.document.JsonReader;
+import dev.orrery.reports.document.JsonReader;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
 import java.math.BigDecimal;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.history.format;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.Keyword;
 import java.math.BigDecimal;

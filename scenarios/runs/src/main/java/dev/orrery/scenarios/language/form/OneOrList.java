@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.language.form;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.language.YamlNode;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.ClientZones;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Definitions;

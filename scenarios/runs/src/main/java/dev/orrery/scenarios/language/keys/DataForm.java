@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Flow;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
-import dev.orrery.scenarios.document.JsonText;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;

@@ -1,11 +1,13 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.input.LatencyUnit;
+import dev.orrery.reports.input.TextDecoder;
+import dev.orrery.reports.keys.KeyCounts;
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.input.InvalidLineException;
-import dev.orrery.scenarios.input.LatencyUnit;
-import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.Invocation;
-import dev.orrery.scenarios.keys.KeyCounts;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.SourceText;
@@ -13,8 +15,6 @@ import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Values;
-import dev.orrery.scenarios.log.LogOptions;
-import dev.orrery.scenarios.log.RequestReader;
 import dev.orrery.scenarios.measured.ArrivalSample;
 import dev.orrery.scenarios.measured.KeySample;
 import dev.orrery.scenarios.measured.LatencyHistogram;

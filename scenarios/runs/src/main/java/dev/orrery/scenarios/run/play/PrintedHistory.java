@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.run.play;
 
+import dev.orrery.reports.document.JsonReader;
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.scenarios.ServiceSystem;
-import dev.orrery.scenarios.document.JsonReader;
-import dev.orrery.scenarios.document.JsonText;
 import dev.orrery.scenarios.history.HistoryFile;
 import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.scenarios.run.observe.ProgramOutput.Down;

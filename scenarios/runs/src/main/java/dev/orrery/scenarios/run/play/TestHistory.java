@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.run.play;
 
+import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.history.CheckRequest;
 import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.history.HistoryFile;
-import dev.orrery.scenarios.input.TextDecoder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.Simulation;

@@ -1,0 +1,38 @@
+package dev.orrery.reports.input;
+
+import java.nio.charset.CharacterCodingException;
+
+/** Bytes that are not text, with the position of the first invalid byte. */
+public final class NotTextException extends CharacterCodingException {
+    private static final long serialVersionUID = 1;
+
+    private final int line;
+    private final int column;
+    private final String problem;
+
+    NotTextException(int line, int column, String problem) {
+        this.line = line;
+        this.column = column;
+        this.problem = problem;
+    }
+
+    /** Returns the line, from 1. */
+    public int line() {
+        return line;
+    }
+
+    /** Returns the column in code points, from 1. */
+    public int column() {
+        return column;
+    }
+
+    /** Returns the cause and the fix, without the position. */
+    public String problem() {
+        return problem;
+    }
+
+    @Override
+    public String getMessage() {
+        return "line " + line + ": " + problem;
+    }
+}

@@ -1,0 +1,267 @@
+package dev.orrery.reports.keys;
+
+import dev.orrery.reports.input.Anomalies;
+import dev.orrery.reports.input.Cells;
+import dev.orrery.reports.input.Delimiter;
+import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.input.Lines;
+import dev.orrery.reports.input.Sample;
+import dev.orrery.reports.input.TextStream;
+import dev.orrery.reports.text.Format;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** A table with a column of keys, and optionally columns of request counts and bytes. */
+final class KeyTable extends LineKeys {
+    private static final String COLUMNS_CHANGE = "the columns change on this line; split the file here";
+    private static final List<String> KEY_NAMES = List.of("key", "keys", "cachekey");
+    private static final List<String> REQUEST_NAMES =
+            List.of("requests", "requestcount", "count", "count(*)", "cnt", "hits", "frequency");
+    private static final List<String> BYTE_NAMES =
+            List.of("bytes", "size", "sizebytes", "sizeinbytes", "valuesize", "scbytes");
+
+    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d[\\d.,]*");
+    private static final Pattern COLUMN_NUMBER = Pattern.compile("[1-9]\\d{0,5}");
+    private static final Pattern UNIQ_COUNT = Pattern.compile("(?: +\\d+|\\d{7,9}) \\S+");
+    private static final int MISSING = -1;
+    private static final long MAX_NUMBER = 1L << 50;
+
+    private final Delimiter delimiter;
+    private final boolean isLog;
+    private final int width;
+    private final long firstLine;
+    private final List<String> firstRow;
+    private final boolean hasHeader;
+    private final int key;
+    private final int requests;
+    private final int bytes;
+
+    /** A column that may have request counts although it is not used as such, or {@link #MISSING}. */
+    private final int possibleRequests;
+
+    private long requestsSoFar;
+
+    KeyTable(TextStream input, Sample sample, Delimiter delimiter, KeyFields fields) throws InvalidLineException {
+        super(input, true, KeyReader.MAX_LINE_BYTES);
+        this.delimiter = delimiter;
+        List<List<String>> rows = sample.lines().stream()
+                .map(line -> line.startsWith(Sample.FIELDS) ? columnsOfLog(line) : delimiter.split(line))
+                .toList();
+        isLog = sample.fieldsDirective() >= 0;
+        int usual = delimiter.width(sample);
+        List<String> wanted = fields.key() == null ? KEY_NAMES : List.of(normalized(Lines.encoded(fields.key())));
+        boolean byNumber = fields.key() != null && isColumnNumber(fields.key());
+        int header = isLog
+                ? sample.fieldsDirective()
+                : IntStream.range(0, byNumber ? 0 : Math.min(rows.size(), 20))
+                        .filter(row ->
+                                Math.abs(rows.get(row).size() - usual) <= usual / 2 && find(rows.get(row), wanted) >= 0)
+                        .findFirst()
+                        .orElse(MISSING);
+        int first = header >= 0 ? header : firstRow(sample, rows, usual);
+        firstLine = first + 1L;
+        firstRow = rows.get(first);
+        width = header >= 0 ? firstRow.size() : usual;
+        hasHeader = header >= 0 || isHeader(rows.subList(first, rows.size()));
+        boolean counted = delimiter == Delimiter.SPACES
+                && sample.content().stream().anyMatch(line -> line.startsWith(" "))
+                && sample.content().stream()
+                        .allMatch(line -> UNIQ_COUNT.matcher(line).matches());
+        key = counted && fields.key() == null ? 1 : column(fields.key(), header >= 0 ? KEY_NAMES : List.of());
+        if (key == MISSING) {
+            throw InvalidLineException.needingField(firstLine, "this looks like a table" + columns());
+        }
+        requests = counted && fields.requests() == null && key == 1 ? 0 : column(fields.requests(), REQUEST_NAMES);
+        bytes = column(fields.bytes(), BYTE_NAMES);
+        possibleRequests = fields.requests() == null && requests == MISSING
+                ? integersBesideDistinctKeys(rows.subList(first + (hasHeader ? 1 : 0), rows.size()))
+                : MISSING;
+    }
+
+    private static List<String> columnsOfLog(String directive) {
+        return List.of(directive.substring(Sample.FIELDS.length()).trim().split("\\s+", -1));
+    }
+
+    /** Finds an unused column of integers in a table that has one row per key. Increasing integers are times or IDs. */
+    private int integersBesideDistinctKeys(List<List<String>> sample) {
+        List<List<String>> rows =
+                sample.stream().filter(row -> row.size() == width).toList();
+        if (rows.stream().map(row -> row.get(key)).distinct().count() < rows.size()) {
+            return MISSING;
+        }
+        return IntStream.range(0, width)
+                .filter(column -> column != key && column != bytes)
+                .filter(column -> rows.stream().allMatch(row -> row.get(column).matches("\\d{1,9}")))
+                .filter(column -> IntStream.range(1, rows.size())
+                        .anyMatch(row -> Integer.parseInt(rows.get(row).get(column))
+                                <= Integer.parseInt(rows.get(row - 1).get(column))))
+                .findFirst()
+                .orElse(MISSING);
+    }
+
+    /** Returns whether a line is the heading of a single column of keys. */
+    static boolean isKeyHeading(String line) {
+        return KEY_NAMES.contains(line.replace("\"", "").trim().toLowerCase(Locale.ROOT));
+    }
+
+    /** Skips titles and comments above the table. Rows separated by spaces may have any length. */
+    private int firstRow(Sample sample, List<List<String>> rows, int usual) {
+        return IntStream.range(0, rows.size())
+                .filter(row -> !sample.lines().get(row).isBlank()
+                        && !sample.lines().get(row).startsWith("#"))
+                .filter(row -> delimiter == Delimiter.SPACES || rows.get(row).size() >= usual)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** Takes the first row as a header if it has no number although the next row has one, or has a known heading. */
+    private static boolean isHeader(List<List<String>> rows) {
+        return find(rows.get(0), KEY_NAMES) >= 0
+                || (!hasNumber(rows.get(0)) && rows.size() > 1 && hasNumber(rows.get(1)));
+    }
+
+    private static boolean hasNumber(List<String> row) {
+        return row.stream().anyMatch(cell -> NUMBER.matcher(cell).matches());
+    }
+
+    private static boolean isColumnNumber(String field) {
+        return COLUMN_NUMBER.matcher(field).matches();
+    }
+
+    private int column(@Nullable String field, List<String> defaults) throws InvalidLineException {
+        if (field == null) {
+            return hasHeader ? find(firstRow, defaults) : MISSING;
+        }
+        int column = isColumnNumber(field)
+                ? Integer.parseInt(field) - 1
+                : find(firstRow, List.of(normalized(Lines.encoded(field))));
+        if ((column == MISSING && !field.equals(KeyFields.NONE)) || column >= width) {
+            throw new InvalidLineException(firstLine, "there is no column '" + field + "' in this table" + columns());
+        }
+        return column;
+    }
+
+    private String columns() {
+        String cells = firstRow.stream().limit(30).map(Lines::shown).collect(Collectors.joining(", "));
+        return hasHeader
+                ? " with the columns " + cells
+                : " with " + Format.count(width, "column") + ", whose first row is: " + cells;
+    }
+
+    private static int find(List<String> row, List<String> names) {
+        List<String> headings = row.stream().map(KeyTable::normalized).toList();
+        return names.stream()
+                .mapToInt(headings::indexOf)
+                .filter(column -> column >= 0)
+                .findFirst()
+                .orElse(MISSING);
+    }
+
+    private static String normalized(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replaceAll("^#|[ _-]", "");
+    }
+
+    @Override
+    public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException {
+        long number = rest.number();
+        if (number == firstLine && possibleRequests != MISSING) {
+            anomalies.add("each row was counted as one request; if " + name(possibleRequests)
+                    + " has the number of requests, add --requests-field " + (possibleRequests + 1));
+        }
+        if (isLog && line.startsWith("#")) {
+            if (line.startsWith(Sample.FIELDS) && !columnsOfLog(line).equals(firstRow)) {
+                throw new InvalidLineException(number, COLUMNS_CHANGE);
+            }
+            return null;
+        }
+        if (number < firstLine) {
+            anomalies.add("skipped %s above the table", number);
+            return null;
+        }
+        List<String> cells = delimiter.cells(line, rest);
+        // Concatenated files repeat their header.
+        if (hasHeader && cells.equals(firstRow)) {
+            return null;
+        }
+        if (hasHeader && width > 1 && cells.containsAll(firstRow) && firstRow.containsAll(cells)) {
+            throw new InvalidLineException(number, COLUMNS_CHANGE);
+        }
+        if (cells.size() != width && delimiter != Delimiter.SPACES && !isPadded(cells)) {
+            throw new InvalidLineException(
+                    number,
+                    "this row has " + Format.count(cells.size(), "cell") + ", but the table has "
+                            + Format.count(width, "column")
+                            + "; fix or remove the row, and quote cells that contain the separator");
+        }
+        if (key >= cells.size() || cells.get(key).isEmpty() || line.trim().isEmpty()) {
+            anomalies.add("skipped %s without a key", number);
+            return null;
+        }
+        if (delimiter == Delimiter.SPACES && cells.size() != width) {
+            anomalies.add("read %s with an unusual number of columns, perhaps because a key contains spaces", number);
+        }
+        long count = requests == MISSING ? 1 : number(cells, requests, number);
+        if (requests != MISSING
+                && count == requestsSoFar
+                && Cells.TOTAL.matcher(cells.get(key)).matches()) {
+            anomalies.add("skipped %s with the total of the rows above", number);
+            return null;
+        }
+        requestsSoFar += count;
+        return new Entry(cells.get(key), count, bytes == MISSING ? 0 : number(cells, bytes, number));
+    }
+
+    /** Returns whether a row is blank, or has only empty cells past the table's last column. */
+    private boolean isPadded(List<String> cells) {
+        return cells.subList(cells.size() < width ? 0 : width, cells.size()).stream()
+                .allMatch(cell -> cell.trim().isEmpty());
+    }
+
+    private long number(List<String> cells, int column, long line) throws InvalidLineException {
+        String cell = column < cells.size() ? cells.get(column) : "";
+        if (column == bytes && (cell.isEmpty() || cell.equals("-"))) {
+            return 0;
+        }
+        int end = cell.endsWith(".0") ? cell.length() - 2 : cell.length();
+        long value = end == 0 ? -1 : 0;
+        for (int at = 0; at < end && value >= 0; at++) {
+            int digit = cell.charAt(at) - '0';
+            value = digit < 0 || digit > 9 || value > MAX_NUMBER ? -1 : 10 * value + digit;
+        }
+        if (value < 0) {
+            throw new InvalidLineException(
+                    line,
+                    "'" + Lines.shown(cell) + "' in " + name(column) + " is not a number of "
+                            + (column == bytes ? "bytes" : "requests")
+                            + "; write an integer without separators or units");
+        }
+        return value;
+    }
+
+    private String name(int column) {
+        return "column "
+                + (hasHeader && column < firstRow.size() ? "'" + Lines.shown(firstRow.get(column)) + "'" : column + 1);
+    }
+
+    @Override
+    public boolean hasBytes() {
+        return bytes != MISSING;
+    }
+
+    @Override
+    public String description() {
+        List<String> parts = new ArrayList<>(List.of(delimiter + (hasHeader ? "" : " without a header")));
+        parts.add("key: " + name(key));
+        parts.add(requests == MISSING ? "one request per row" : "requests: " + name(requests));
+        if (bytes != MISSING) {
+            parts.add("bytes: " + name(bytes));
+        }
+        return String.join(", ", parts);
+    }
+}

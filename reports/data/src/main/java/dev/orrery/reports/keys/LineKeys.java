@@ -1,0 +1,49 @@
+package dev.orrery.reports.keys;
+
+import dev.orrery.reports.input.Anomalies;
+import dev.orrery.reports.input.Lines;
+import dev.orrery.reports.input.TextStream;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** The keys in the lines of a list or a table. */
+abstract class LineKeys implements KeySource {
+    private final Lines lines;
+    private final boolean startsAsText;
+
+    LineKeys(TextStream input, boolean anyEnding, int maxLineBytes) {
+        lines = new Lines(input.content(), anyEnding, maxLineBytes);
+        startsAsText = input.whyNotText() == null;
+    }
+
+    /** Parses the entry that starts with a line, and may continue on the following lines. Returns null if it has no key. */
+    abstract @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException;
+
+    @Override
+    public @Nullable Entry next(Anomalies anomalies) throws IOException {
+        for (String line = lines.next(); line != null; line = lines.next()) {
+            Entry parsed = parse(withoutTracesOfJoining(line, anomalies), lines, anomalies);
+            if (parsed != null) {
+                return parsed;
+            }
+        }
+        return null;
+    }
+
+    /** Handles the start of a second file that was appended to the first, perhaps in another encoding. */
+    private String withoutTracesOfJoining(String line, Anomalies anomalies) {
+        if (line.indexOf(0) >= 0 && startsAsText) {
+            anomalies.add("found NUL bytes, which suggest mixed encodings, in %s", lines.number());
+        }
+        if (!line.startsWith(TextStream.UTF_8_MARK)) {
+            return line;
+        }
+        anomalies.add("removed a byte-order mark from %s", lines.number());
+        return line.substring(TextStream.UTF_8_MARK.length());
+    }
+
+    @Override
+    public long line() {
+        return lines.number();
+    }
+}
