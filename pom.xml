@@ -76,6 +76,7 @@
     <apiguardian.version>1.1.2</apiguardian.version>
     <asm.version>9.9.1</asm.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-io.version>2.20.0</commons-io.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <hash4j.version>0.31.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -209,6 +210,12 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <!-- Reads byte-order marks. Commons Compress needs it too. -->
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <!-- Splits CSV rows. It has no dependencies, and reports whether a cell was quoted. -->
       <dependency>

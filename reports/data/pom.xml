@@ -32,11 +32,16 @@
       <groupId>com.dynatrace.hash4j</groupId>
       <artifactId>hash4j</artifactId>
     </dependency>
-    <!-- Gzip and CSV. They are optional because the jar contains relocated copies. -->
+    <!-- Gzip, byte-order marks and CSV. They are optional because the jar contains relocated copies. -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
       <scope>compile</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -77,7 +77,8 @@ public record LogSource(
         if (log.clock().hasCoarseDurations()) {
             notes.add("the durations are in whole seconds, so each may be off by a second");
         }
-        if (!log.has(LogField.STATUS) && !log.hasOnlyDurations()) {
+        if (!log.has(LogField.STATUS)
+                && !(log.hasOnlyDurations() && log.ignoredFields().isEmpty())) {
             notes.add(
                     "found no status, so requests without an error count as successful; to name the field, add --log-format status=NAME");
         }

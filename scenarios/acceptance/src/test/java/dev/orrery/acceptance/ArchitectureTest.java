@@ -157,7 +157,7 @@ final class ArchitectureTest {
             .haveNameMatching(".*\\.(GZIPInputStream|Inflater|InflaterInputStream|CharsetDecoder)")
             .orShould()
             .dependOnClassesThat()
-            .resideInAnyPackage("..commons.compress..", "..fastcsv..")
+            .resideInAnyPackage("..commons.compress..", "..commons.io..", "..fastcsv..")
             .orShould()
             .accessFieldWhere(target(nameMatching("UTF_16.*")))
             .because("all commands must read a user's file in the same way: use TextFile, TextStream and CsvRow");

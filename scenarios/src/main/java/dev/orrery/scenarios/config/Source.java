@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.config;
 
-import dev.orrery.reports.input.NotTextException;
 import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.YamlReader;
@@ -17,8 +16,6 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
     /** The replacement for a template expression. It is a plain word in every syntax. */
     static final String TEMPLATE = "$TEMPLATE";
 
-    private static final Pattern ANY_LINE = Pattern.compile("[^\r\n]+");
-
     private static final Pattern EXPRESSION =
             Pattern.compile("\\{\\{(?!\\{\\{).{0,500}?}}|\\{%.{0,500}?%}|<%.{0,500}?%>");
 
@@ -32,12 +29,7 @@ public record Source(String file, String text, int firstLine, boolean keepsLines
             throw new UsageException(
                     file + " is larger than 1 MiB; specify a file with only the product's configuration");
         }
-        String text;
-        try {
-            text = TextDecoder.decode(bytes, ANY_LINE);
-        } catch (NotTextException invalid) {
-            throw new UsageException(file + ":" + invalid.line() + ": " + invalid.problem());
-        }
+        String text = TextDecoder.decodeLeniently(bytes);
         if (text.indexOf('\0') >= 0) {
             throw new UsageException(file + " is not a text file; specify a configuration file in UTF-8");
         }

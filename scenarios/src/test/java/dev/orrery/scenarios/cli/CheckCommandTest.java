@@ -510,11 +510,9 @@ final class CheckCommandTest {
         String text = "{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value 1}\n";
         Path path = folder.resolve("history.edn");
         for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            for (String mark : List.of("", "\uFEFF")) {
-                Files.write(path, (mark + text).getBytes(charset));
+            Files.write(path, ("\uFEFF" + text).getBytes(charset));
 
-                assertEquals(1, orrery("check", path.toString()).exitCode(), mark + charset.name());
-            }
+            assertEquals(1, orrery("check", path.toString()).exitCode(), charset.name());
         }
     }
 
@@ -531,11 +529,10 @@ final class CheckCommandTest {
     @Test
     void binaryFileIsReported() throws IOException {
         Path path = folder.resolve("history.bin");
-        Files.write(path, new byte[] {(byte) 0xFF, 0});
+        Files.write(path, new byte[] {(byte) 0xFF, 1});
 
         assertEquals(
-                new Outcome(
-                        2, "", "error: " + path + ":1:1: the byte 0xFF is not valid UTF-8: save the file as UTF-8\n"),
+                new Outcome(2, "", "error: " + path + ":1:1: this line is not valid UTF-8: save the file as UTF-8\n"),
                 orrery("check", path.toString()));
     }
 

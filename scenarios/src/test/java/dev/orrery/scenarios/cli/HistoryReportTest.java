@@ -74,7 +74,7 @@ final class HistoryReportTest {
                 "time,type,process,f/0,invoke,0,read/8,ok,0,read | most operations would take less than 1us",
                 "op,start_ms,end_ms/read,1,9/read,,20 | 3:1: '' in 'start_ms' is not a valid time",
                 "start_ms,latency/1,9 | the unit of 'latency' is unknown",
-                "op,start_ms,end_ms/a,1,2.5/a,3,9/Total,4,11.5 | 4:1: this row is the total of the rows above",
+                "op,start_ms,end_ms/a,1,2.5/a,3,9/Total,4,11.5 | 4:1: this row is a total",
                 "start_ms,latency_ms/1,9/2,-1 | 3:1: 'latency_ms' must be a duration",
                 "start_ms,end_ms,status/1,9,ok/2,9,UNAVAILABLE | 3:1: this status is not a known outcome",
                 "start_ms,end_ms,status_code/1,9,0/2,9,14 | this status_code is not a known outcome",

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.orrery.reports.keys.KeyFields;
 import dev.orrery.reports.keys.KeyReader;
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.LoggedRequest;
+import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.cli.options.OverrideOption;
 import dev.orrery.scenarios.language.Overrides;
@@ -37,6 +40,8 @@ enum InputReader {
             """, "/bonn|/köln"),
     WORKLOAD_KEYS("count,key\n5,köln\n2,bonn\n", "7 requests for 2 keys"),
     NODES("bonn\nköln=2\n", "epoch 0 [bonn, köln=2.0]"),
+    NODE_TABLE("name,weight,zone\nköln,2,west\nbonn,1,east\n", "epoch 0 [bonn@east, köln=2.0@west]"),
+    LATENCIES("latency_ms,status,label\n79,200,köln\n4000,200,bonn\n", "köln 79|bonn 4000"),
     CSV_HISTORY("process,op,start_ms,end_ms,value\n0,write,0,5,köln\n0,write,6,9,bonn\n", "köln|bonn"),
     EDN_HISTORY("""
             {:process 0 :type :invoke :f :write :value "bonn"}
@@ -70,7 +75,9 @@ enum InputReader {
             case WHOLE_LINES, KEY_LIST, KEY_TABLE, ACCESS_LOG -> keys(file);
             case WORKLOAD_KEYS ->
                 matches("\\d+ requests for \\d+ keys", resolve("workload: {name: register, keys: {file: FILE}}", file));
-            case NODES -> NodeList.read("@" + file, null, null, "").members().toString();
+            case LATENCIES -> latencies(file);
+            case NODES, NODE_TABLE ->
+                NodeList.read("@" + file, null, null, "").members().toString();
             case CSV_HISTORY, EDN_HISTORY -> writtenValues(file);
             case PINGS -> matches("\\d+ms", resolve("network: {distances: {file: FILE}}", file));
             case HISTOGRAM -> matches("\\d+ values|p99 \\w+", resolve("disk: {sync: {file: FILE, unit: ms}}", file));
@@ -89,6 +96,17 @@ enum InputReader {
                 keys.add(new String(reader.key(), UTF_8));
             }
             return String.join("|", keys);
+        }
+    }
+
+    private static String latencies(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            RequestReader log = RequestReader.open(in, LogOptions.DETECT);
+            List<String> requests = new ArrayList<>();
+            for (LoggedRequest request = log.next(); request != null; request = log.next()) {
+                requests.add(request.label() + " " + request.duration() / 1_000_000);
+            }
+            return String.join("|", requests);
         }
     }
 

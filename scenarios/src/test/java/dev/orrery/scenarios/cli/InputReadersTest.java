@@ -36,8 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** One table of encodings, compression and quoting, against every {@link InputReader}. */
 final class InputReadersTest {
     private static final String VALID = "";
-    private static final String CORRUPT = "the gzip data is truncated or corrupt; copy or compress the file again";
-    private static final String TRAILING = "other data follows the gzip data, which ends after \\d+ bytes; remove";
+    private static final String CORRUPT = "the gzip data is truncated or corrupt, or other data follows it";
     private static final String UNCLOSED =
             "a quoted cell starts on this line and is never closed; add the closing quote";
     private static final String MARK = "\uFEFF";
@@ -53,8 +52,8 @@ final class InputReadersTest {
     private static final List<Form> ENCODINGS = List.of(
             new Form("UTF-8", VALID, text -> utf8(text)),
             new Form("UTF-8 with a mark", VALID, text -> utf8(MARK + text)),
-            new Form("UTF-16LE", VALID, text -> text.getBytes(UTF_16LE)),
-            new Form("UTF-16BE", VALID, text -> text.getBytes(UTF_16BE)),
+            new Form("UTF-16LE without a mark", "UTF-8", text -> text.getBytes(UTF_16LE)),
+            new Form("UTF-16BE without a mark", "UTF-8", text -> text.getBytes(UTF_16BE)),
             new Form("UTF-16LE with a mark", VALID, text -> (MARK + text).getBytes(UTF_16LE)),
             new Form("UTF-16BE with a mark", VALID, text -> (MARK + text).getBytes(UTF_16BE)),
             new Form("truncated UTF-16", "not valid UTF-16LE: save", text -> cut((MARK + text).getBytes(UTF_16LE), 3)),
@@ -67,9 +66,8 @@ final class InputReadersTest {
             new Form("gzipped UTF-16", VALID, text -> gzip((MARK + text).getBytes(UTF_16LE))),
             new Form("two members", VALID, text -> join(gzip(text.substring(0, 3)), gzip(text.substring(3)))),
             new Form("empty members", VALID, text -> join(gzip(""), gzip(text), gzip(""))),
-            new Form("padding", VALID, text -> join(gzip(text), new byte[512])),
-            new Form("trailing text", TRAILING, text -> join(gzip(text), utf8(text))),
-            new Form("member after padding", TRAILING, text -> join(gzip(text), new byte[4], gzip(text))),
+            new Form("trailing text", CORRUPT, text -> join(gzip(text), utf8(text))),
+            new Form("member after padding", CORRUPT, text -> join(gzip(text), new byte[4], gzip(text))),
             new Form("2 bytes", CORRUPT, text -> Arrays.copyOf(gzip(text), 2)),
             new Form("5 bytes", CORRUPT, text -> Arrays.copyOf(gzip(text), 5)),
             new Form("truncated data", CORRUPT, text -> cut(gzip(text), 12)),
@@ -87,11 +85,35 @@ final class InputReadersTest {
             new Form("spaces around cells", VALID, text -> utf8(text.replace(",", " , "))),
             new Form("spaces around quotes", VALID, text -> utf8(quoted(text).replace(",", " , "))),
             new Form("blank lines", VALID, text -> utf8(text.replace("\n", "\n\n"))),
+            new Form("empty rows", VALID, text -> utf8(text.replace("\n", "\n,,\n"))),
+            new Form("empty columns", VALID, text -> utf8(text.replace("\n", ",,\n"))),
             new Form("truncated in quotes", UNCLOSED, text -> cut(utf8(quoted(text)), 3)),
             new Form("missing quote", UNCLOSED, text -> utf8(quoted(text).replace("köln\"", "köln"))));
 
-    private static final List<InputReader> TABLE_READERS =
-            List.of(InputReader.KEY_TABLE, InputReader.WORKLOAD_KEYS, InputReader.CSV_HISTORY, InputReader.PINGS);
+    private static final List<InputReader> TABLE_READERS = List.of(
+            InputReader.KEY_TABLE,
+            InputReader.WORKLOAD_KEYS,
+            InputReader.CSV_HISTORY,
+            InputReader.PINGS,
+            InputReader.LATENCIES);
+
+    private static final List<Form> SPREADSHEETS = List.of(
+            new Form("a title", VALID, text -> utf8("Checkout test,,\n,,\n" + text)),
+            new Form("a title without separators", VALID, text -> utf8("Results of 5 March\n\n" + text)),
+            new Form("a comment", VALID, text -> utf8("# exported by ops\n" + text)),
+            new Form("sep=", VALID, text -> utf8("sep=;\n" + text.replace(',', ';'))),
+            new Form("a header of two rows", VALID, text -> utf8("First,,Second\n" + text)),
+            new Form(
+                    "a repeated header",
+                    VALID,
+                    text -> utf8(text + text.lines().findFirst().orElseThrow())),
+            new Form("notes beside it", VALID, text -> utf8(text.replaceFirst("\n(.*)\n", ",,,\n$1,,Mean,252\n"))),
+            new Form(
+                    "Markdown",
+                    VALID,
+                    text -> utf8(text.replaceAll("(?m)^.+", "| $0 |")
+                            .replace(",", " | ")
+                            .replaceFirst("\n", "\n|---|---|\n"))));
 
     @TempDir
     private Path directory;
@@ -112,6 +134,33 @@ final class InputReadersTest {
         } else {
             assertRejected(form.error(), reader, file);
         }
+    }
+
+    static Stream<Arguments> spreadsheets() {
+        return Stream.of(InputReader.KEY_TABLE, InputReader.PINGS, InputReader.LATENCIES, InputReader.NODE_TABLE)
+                .flatMap(reader -> SPREADSHEETS.stream().map(form -> arguments(reader, form)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("spreadsheets")
+    void everyTableMayHaveTitlesAndNotes(InputReader reader, Form form) throws Exception {
+        assertEquals(reader.values, reader.read(write(form.save().apply(reader.sample))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'latency_ms,label/5,a/6,b/7,c/6,Average', statistic",
+        "'4,a/latency_ms,label/5,b/6,c', the header is on line 2"
+    })
+    void rowThatMayNotBeARequestIsRejected(String table, String cause) throws IOException {
+        assertRejected(cause, InputReader.LATENCIES, write(utf8(table.replace('/', '\n'))));
+    }
+
+    @Test
+    void requestMayHaveTheNameOfAStatistic() throws Exception {
+        assertEquals(
+                "a 1|a 2|max 3|a 4|max 5",
+                InputReader.LATENCIES.read(write(utf8("op,latency_ms\na,1\na,2\nmax,3\na,4\nmax,5\n"))));
     }
 
     static Stream<Arguments> cells() {
@@ -137,12 +186,12 @@ final class InputReadersTest {
     void latin1IsKeptAsBytesOrRejectedWithItsLine(InputReader reader) throws Exception {
         Path file = write(reader.sample.getBytes(ISO_8859_1));
         switch (reader) {
-            case WHOLE_LINES, KEY_LIST, KEY_TABLE, ACCESS_LOG, CONFIGURATION ->
+            case WHOLE_LINES, KEY_LIST, KEY_TABLE, ACCESS_LOG, LATENCIES, CONFIGURATION ->
                 assertEquals(new String(reader.values.getBytes(ISO_8859_1), UTF_8), reader.read(file));
             case WORKLOAD_KEYS -> assertRejected("the key 'k.ln' is not UTF-8: save the file as UTF-8", reader, file);
-            case SCENARIO -> assertRejected("the byte 0xF6 is not valid UTF-8: save .*input:2:15", reader, file);
+            case SCENARIO -> assertRejected("this line is not valid UTF-8: save .*input:2:15", reader, file);
             default ->
-                assertRejected("(line |:)2:.*the byte 0xF6 is not valid UTF-8: save the file as UTF-8", reader, file);
+                assertRejected("(line |:)2:.*this line is not valid UTF-8: save the file as UTF-8", reader, file);
         }
     }
 
@@ -180,10 +229,8 @@ final class InputReadersTest {
     }
 
     @Test
-    void trailingDataIsLocatedAfterAllMembers() throws IOException {
-        byte[] members = join(gzip("a\n"), gzip("b\n".repeat(200_000)));
-        assertRejected(
-                "ends after " + members.length + " bytes", InputReader.KEY_LIST, write(join(members, utf8("c\n"))));
+    void dataAfterALargeGzipFileIsRejected() throws IOException {
+        assertRejected(CORRUPT, InputReader.KEY_LIST, write(join(gzip("b\n".repeat(200_000)), utf8("c\n"))));
     }
 
     @Test

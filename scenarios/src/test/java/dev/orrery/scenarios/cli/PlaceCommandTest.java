@@ -28,8 +28,8 @@ final class PlaceCommandTest {
         Placement redis = Algorithm.REDIS.place(Members.named("a", "b", "c"));
         // The last key has no end of line. The slots are 12182, 0 and 5061.
         assertEquals("foo\tc\t12182\tfoo\n\ta\t0\t\n{bar}1\ta\t5061\tbar\n", placed(redis, "foo\n\n{bar}1"));
-        String notUtf8 = "\u00ff\u0000\r";
-        assertTrue(placed(redis, notUtf8 + "\n").startsWith("\u00ff\\u0000\\r\t"));
+        String notUtf8 = "\u00ff\u0001\r";
+        assertTrue(placed(redis, notUtf8 + "\nfoo\n").startsWith("\u00ff\\u0001\\r\t"));
     }
 
     @Test

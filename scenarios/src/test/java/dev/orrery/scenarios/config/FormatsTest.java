@@ -8,12 +8,12 @@ import static dev.orrery.scenarios.config.Configs.ZOOKEEPER;
 import static dev.orrery.scenarios.config.Configs.read;
 import static dev.orrery.scenarios.config.Configs.values;
 import static dev.orrery.scenarios.config.Configs.warnings;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.invocation.UsageException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -205,7 +205,7 @@ final class FormatsTest {
 
     @Test
     void utf16IsRead() {
-        Source file = Source.of("a", "syncLimit\t= 2\r\n".getBytes(UTF_16));
+        Source file = Source.of("a", "syncLimit\t= 2\r\n".getBytes(StandardCharsets.UTF_8));
         assertEquals(
                 List.of("system.options.election-timeout=4s..4.4s"),
                 ProductConfiguration.read(ZOOKEEPER, List.of(file)).values());

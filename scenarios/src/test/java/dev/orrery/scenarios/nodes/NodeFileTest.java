@@ -104,9 +104,14 @@ final class NodeFileTest {
         assertContains(cause, assertThrows(UnreadableFileException.class, () -> read(text, "")));
     }
 
+    @Test
+    void tableWithAnUnknownColumnIsRejected() {
+        assertContains("'port'", assertThrows(UnreadableFileException.class, () -> read("host,port~a,80~a,81", "")));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            name,weight~a,1
+            a,1~b,2
             host~a~b
             a;b;c
             12

@@ -1,6 +1,7 @@
 package dev.orrery.reports.nodes;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ public final class NodeFile {
                                 + " on these nodes, list them as address@rack, one per line");
             }
         }
-        return List.of(PlainList.read(lines));
+        return List.of(PlainList.read(Objects.requireNonNullElse(NodeTable.lines(text), lines)));
     }
 
     private static NodeGroup select(List<NodeGroup> groups, @Nullable String wanted, String preferred) {

@@ -114,8 +114,8 @@ public final class PlainList {
     }
 
     private static boolean isSuspect(String name, boolean first) {
-        return name.matches(".*[,;\"'|].*")
-                || (first && name.matches("(?i)(name|node|host|hostname|server|address)s?:?"));
+        return name.matches("'.*|.*[,;\"|].*")
+                || (first && NodeTable.NAME.matcher(name).matches());
     }
 
     /** Returns whether commas separate nodes, as opposed to the columns of a table. */

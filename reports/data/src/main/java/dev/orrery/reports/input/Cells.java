@@ -7,6 +7,10 @@ public final class Cells {
     /** The label of a row that adds up the rows above. */
     public static final Pattern TOTAL = Pattern.compile("(?i)(?:grand )?totals?:?|sum");
 
+    /** The label of a row that summarizes the rows above. */
+    public static final Pattern STATISTIC =
+            Pattern.compile("(?i)(" + TOTAL + "|average|avg|mean|median|min(imum)?|max(imum)?|std|p\\d\\d)\\b.*");
+
     /** A number with a decimal comma. */
     public static final Pattern DECIMAL_COMMA =
             Pattern.compile("-?(\\d+|[1-9]\\d{0,2}(\\.\\d{3})+),\\d+([eE][-+]?\\d{1,3})?");

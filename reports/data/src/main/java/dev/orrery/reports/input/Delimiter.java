@@ -32,10 +32,14 @@ public enum Delimiter {
         }
         Delimiter best = null;
         long bestLines = 0;
+        boolean isClear = false;
         for (Delimiter delimiter : values()) {
-            if (delimiter == SPACES
-                    && best != null
-                    && 2 * bestLines >= sample.content().size()) {
+            if (sample.lines().stream()
+                    .limit(1)
+                    .anyMatch(line -> Sample.namesSeparator(line) && line.contains("=" + delimiter.separator))) {
+                return delimiter;
+            }
+            if (delimiter == SPACES && isClear) {
                 break;
             }
             List<Integer> widths = delimiter.widths(sample);
@@ -44,13 +48,14 @@ public enum Delimiter {
             if (lines > bestLines && 2 * split > widths.size()) {
                 best = delimiter;
                 bestLines = lines;
+                isClear = 2 * lines >= widths.size() || split == widths.size();
             }
         }
         return best;
     }
 
     /** Returns the most frequent number of cells in a line, not counting single cells; 1 if there are only those. */
-    public int width(Sample sample) {
+    int width(Sample sample) {
         return mostFrequent(widths(sample));
     }
 
@@ -83,7 +88,7 @@ public enum Delimiter {
     }
 
     /** Returns the cells of a line, or no cells if a quoted cell continues on the next line. */
-    public List<String> split(String line) {
+    List<String> split(String line) {
         CsvRow row = row(line);
         return row.isOpen() ? List.of() : row.texts();
     }
@@ -94,7 +99,7 @@ public enum Delimiter {
     }
 
     /** Returns the cells of the row that starts with a line. A quoted cell may continue on the following lines. */
-    public List<String> cells(String line, Lines rest) throws IOException {
+    List<String> cells(String line, Lines rest) throws IOException {
         long start = rest.number();
         CsvRow row = row(line);
         int length = line.length();

@@ -15,6 +15,8 @@ public final class Lines {
     /** The limit for a line of any input. It is high, because vegeta logs whole response bodies. */
     public static final int MAX_BYTES = 1 << 26;
 
+    private static final String UTF_8_MARK = encoded("\uFEFF");
+
     private final InputStream in;
     private final boolean anyEnding;
     private final int maxBytes;
@@ -113,7 +115,8 @@ public final class Lines {
         String line = new String(buffer, start, length, ISO_8859_1);
         start += length + ending;
         number++;
-        return line;
+        // A file that was appended to another keeps its byte-order mark.
+        return line.startsWith(UTF_8_MARK) ? line.substring(UTF_8_MARK.length()) : line;
     }
 
     private boolean fill() throws IOException {

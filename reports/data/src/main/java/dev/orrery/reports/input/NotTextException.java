@@ -10,9 +10,9 @@ public final class NotTextException extends CharacterCodingException {
     private final int column;
     private final String problem;
 
-    NotTextException(int line, int column, String problem) {
-        this.line = line;
-        this.column = column;
+    NotTextException(String textBefore, String problem) {
+        line = 1 + (int) textBefore.chars().filter(unit -> unit == '\n').count();
+        column = 1 + textBefore.codePointCount(textBefore.lastIndexOf('\n') + 1, textBefore.length());
         this.problem = problem;
     }
 

@@ -35,6 +35,11 @@ public record Sample(List<String> lines) {
                 .orElse(-1);
     }
 
+    /** Returns whether a line is Excel's hint for the separator, such as {@code sep=;}. */
+    static boolean namesSeparator(String line) {
+        return line.matches("\"?sep=.\"?");
+    }
+
     /** Returns whether more than half of the content passes a test. */
     public boolean mostly(Predicate<String> test) {
         List<String> content = content();

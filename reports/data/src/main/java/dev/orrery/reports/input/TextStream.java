@@ -3,14 +3,21 @@ package dev.orrery.reports.input;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.ProxyInputStream;
+import org.apache.commons.io.input.ReaderInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,41 +31,64 @@ public record TextStream(InputStream content, String head, List<String> steps) {
     /** The maximum length of the head. */
     public static final int HEAD_BYTES = 1 << 17;
 
-    private static final String HAS_NUL =
-            "this file contains NUL bytes, so it is not text in a single supported encoding;"
-                    + " save it as UTF-8, or remove the NUL bytes with tr -d '\\000'";
+    private static final String GZIP_SIGNATURE = "\u001f\u008b";
 
-    /** The byte-order mark of UTF-8, with one character per byte. */
-    public static final String UTF_8_MARK = "\u00ef\u00bb\u00bf";
+    private static final String BAD_GZIP =
+            "the gzip data is truncated or corrupt, or other data follows it; copy or compress the file again";
 
-    /** Decompresses gzip, converts UTF-16 to UTF-8, and removes a byte-order mark. Other bytes stay exactly as they are. */
+    /** Decompresses gzip, and converts a file with a byte-order mark to UTF-8 without it. Other bytes stay exactly as they are. */
     public static TextStream open(InputStream file) throws IOException {
-        TextStream text = decompressed(file);
-        Charset charset = TextDecoder.charset(text.head);
-        if (!charset.equals(UTF_8)) {
-            return text.then("UTF-16", TextDecoder.toUtf8(text.content, charset))
-                    .withoutMark();
+        TextStream text = peek(file, List.of());
+        if (text.head.startsWith(GZIP_SIGNATURE)) {
+            text = text.then("gzip", decompressed(text.content));
         }
-        return text.head.startsWith(UTF_8_MARK) ? text.then("byte-order mark", text.withoutMark().content) : text;
-    }
-
-    /** Decompresses a file if it starts with the gzip signature, and does not decode it. */
-    public static TextStream decompressed(InputStream file) throws IOException {
-        TextStream raw = peek(file, List.of());
-        return raw.head.startsWith(GzipStream.SIGNATURE) ? raw.then("gzip", new GzipStream(raw.content)) : raw;
+        BOMInputStream unmarked = BOMInputStream.builder()
+                .setInputStream(text.content)
+                .setByteOrderMarks(ByteOrderMark.UTF_8, ByteOrderMark.UTF_16LE, ByteOrderMark.UTF_16BE)
+                .get();
+        if (!unmarked.hasBOM()) {
+            return new TextStream(unmarked, text.head, text.steps);
+        }
+        return unmarked.hasBOM(ByteOrderMark.UTF_8)
+                ? text.then("byte-order mark", unmarked)
+                : text.then("UTF-16", toUtf8(unmarked, Charset.forName(unmarked.getBOMCharsetName())));
     }
 
     /** Returns why the content is not text, or null if it is text. */
     public @Nullable String whyNotText() {
-        if (TextDecoder.isArchive(head)) {
-            return TextDecoder.ARCHIVE;
-        }
-        return head.indexOf(0) < 0 ? null : HAS_NUL;
+        return head.indexOf(0) < 0 ? null : TextDecoder.HAS_NUL;
     }
 
-    private TextStream withoutMark() throws IOException {
-        content.skipNBytes(head.startsWith(UTF_8_MARK) ? UTF_8_MARK.length() : 0);
-        return peek(content, steps);
+    private static InputStream decompressed(InputStream file) throws IOException {
+        try {
+            return explained(
+                    GzipCompressorInputStream.builder()
+                            .setInputStream(new BufferedInputStream(file, HEAD_BYTES))
+                            .setDecompressConcatenated(true)
+                            .get(),
+                    BAD_GZIP);
+        } catch (IOException broken) {
+            throw new CorruptInputException(BAD_GZIP, broken);
+        }
+    }
+
+    private static InputStream toUtf8(InputStream in, Charset charset) throws IOException {
+        return explained(
+                ReaderInputStream.builder()
+                        .setReader(new InputStreamReader(in, charset.newDecoder()))
+                        .setCharset(UTF_8)
+                        .get(),
+                "the rest of the file is not valid " + charset + ": save the file as UTF-8");
+    }
+
+    /** Replaces the library's errors, some of which have no message. */
+    private static InputStream explained(InputStream in, String problem) {
+        return new ProxyInputStream(in) {
+            @Override
+            protected void handleIOException(IOException broken) throws IOException {
+                throw broken instanceof CorruptInputException ? broken : new CorruptInputException(problem, broken);
+            }
+        };
     }
 
     private TextStream then(String step, InputStream result) throws IOException {

@@ -16,7 +16,6 @@ import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.RequestReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -40,14 +39,12 @@ public final class KeyReader {
 
     private KeyReader(KeySource source, List<String> steps) {
         this.source = source;
-        this.steps = new ArrayList<>(steps);
+        this.steps = steps;
     }
 
     private KeyReader(TextStream input, KeySource source) {
         this(source, input.steps());
-        if (input.head().contains("\r\n") && !input.head().replace("\r\n", "").contains("\n")) {
-            steps.add("CRLF line endings");
-        }
+
         String text = new String(input.head().getBytes(ISO_8859_1), UTF_8);
         int invalid = text.indexOf('\uFFFD');
         // The head may end in the middle of a character.
@@ -100,14 +97,13 @@ public final class KeyReader {
         TextStream input = decode(file);
         String head = input.head();
         String notText = input.whyNotText();
-        boolean anyEnding = notText == null
-                && head.contains("\r")
-                && !head.replace("\r\n", "").contains("\n");
+        if (notText != null) {
+            throw new InvalidLineException(1, notText + ". To keep NUL bytes in keys, add --field line");
+        }
+        boolean anyEnding = head.contains("\r") && !head.replace("\r\n", "").contains("\n");
         KeyReader reader = new KeyReader(input, new PlainList(input, anyEnding, /* keepsEmptyLines= */ true));
         String other = otherThanList(input);
-        if (notText != null) {
-            reader.anomalies.add(notText);
-        } else if (other != null) {
+        if (other != null) {
             reader.anomalies.add("this looks like " + other + ", but each whole line was read as a key; " + fix);
         }
         return reader;
@@ -201,7 +197,7 @@ public final class KeyReader {
         return source.line();
     }
 
-    /** Returns whether the file is a list with LF line endings that needed no decoding, so that there is nothing to report. */
+    /** Returns whether the file is a list that needed no decoding, so that there is nothing to report. */
     public boolean isPlainList() {
         return steps.isEmpty() && source instanceof PlainList;
     }

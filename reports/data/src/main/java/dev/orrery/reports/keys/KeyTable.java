@@ -7,6 +7,7 @@ import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Lines;
 import dev.orrery.reports.input.Sample;
 import dev.orrery.reports.input.TextStream;
+import dev.orrery.reports.input.TextTable;
 import dev.orrery.reports.text.Format;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,24 +20,21 @@ import org.jspecify.annotations.Nullable;
 
 /** A table with a column of keys, and optionally columns of request counts and bytes. */
 final class KeyTable extends LineKeys {
-    private static final String COLUMNS_CHANGE = "the columns change on this line; split the file here";
+
     private static final List<String> KEY_NAMES = List.of("key", "keys", "cachekey");
     private static final List<String> REQUEST_NAMES =
             List.of("requests", "requestcount", "count", "count(*)", "cnt", "hits", "frequency");
     private static final List<String> BYTE_NAMES =
             List.of("bytes", "size", "sizebytes", "sizeinbytes", "valuesize", "scbytes");
 
-    private static final Pattern NUMBER = Pattern.compile("[-+]?\\d[\\d.,]*");
     private static final Pattern COLUMN_NUMBER = Pattern.compile("[1-9]\\d{0,5}");
     private static final Pattern UNIQ_COUNT = Pattern.compile("(?: +\\d+|\\d{7,9}) \\S+");
     private static final int MISSING = -1;
     private static final long MAX_NUMBER = 1L << 50;
 
-    private final Delimiter delimiter;
-    private final boolean isLog;
+    private final TextTable table;
+    private final boolean hasSpaces;
     private final int width;
-    private final long firstLine;
-    private final List<String> firstRow;
     private final boolean hasHeader;
     private final int key;
     private final int requests;
@@ -49,43 +47,26 @@ final class KeyTable extends LineKeys {
 
     KeyTable(TextStream input, Sample sample, Delimiter delimiter, KeyFields fields) throws InvalidLineException {
         super(input, true, KeyReader.MAX_LINE_BYTES);
-        this.delimiter = delimiter;
-        List<List<String>> rows = sample.lines().stream()
-                .map(line -> line.startsWith(Sample.FIELDS) ? columnsOfLog(line) : delimiter.split(line))
-                .toList();
-        isLog = sample.fieldsDirective() >= 0;
-        int usual = delimiter.width(sample);
-        List<String> wanted = fields.key() == null ? KEY_NAMES : List.of(normalized(Lines.encoded(fields.key())));
-        boolean byNumber = fields.key() != null && isColumnNumber(fields.key());
-        int header = isLog
-                ? sample.fieldsDirective()
-                : IntStream.range(0, byNumber ? 0 : Math.min(rows.size(), 20))
-                        .filter(row ->
-                                Math.abs(rows.get(row).size() - usual) <= usual / 2 && find(rows.get(row), wanted) >= 0)
-                        .findFirst()
-                        .orElse(MISSING);
-        int first = header >= 0 ? header : firstRow(sample, rows, usual);
-        firstLine = first + 1L;
-        firstRow = rows.get(first);
-        width = header >= 0 ? firstRow.size() : usual;
-        hasHeader = header >= 0 || isHeader(rows.subList(first, rows.size()));
-        boolean counted = delimiter == Delimiter.SPACES
+        List<String> wanted = fields.key() == null || isColumnNumber(fields.key())
+                ? KEY_NAMES
+                : List.of(normalized(Lines.encoded(fields.key())));
+        table = new TextTable(sample, delimiter, name -> wanted.contains(normalized(name)));
+        hasSpaces = delimiter == Delimiter.SPACES;
+        width = table.width();
+        hasHeader = !table.names().isEmpty();
+        boolean counted = hasSpaces
                 && sample.content().stream().anyMatch(line -> line.startsWith(" "))
                 && sample.content().stream()
                         .allMatch(line -> UNIQ_COUNT.matcher(line).matches());
-        key = counted && fields.key() == null ? 1 : column(fields.key(), header >= 0 ? KEY_NAMES : List.of());
+        key = counted && fields.key() == null ? 1 : column(fields.key(), KEY_NAMES);
         if (key == MISSING) {
-            throw InvalidLineException.needingField(firstLine, "this looks like a table" + columns());
+            throw InvalidLineException.needingField(table.firstLine(), "this looks like a table" + columns());
         }
         requests = counted && fields.requests() == null && key == 1 ? 0 : column(fields.requests(), REQUEST_NAMES);
         bytes = column(fields.bytes(), BYTE_NAMES);
         possibleRequests = fields.requests() == null && requests == MISSING
-                ? integersBesideDistinctKeys(rows.subList(first + (hasHeader ? 1 : 0), rows.size()))
+                ? integersBesideDistinctKeys(table.firstRows())
                 : MISSING;
-    }
-
-    private static List<String> columnsOfLog(String directive) {
-        return List.of(directive.substring(Sample.FIELDS.length()).trim().split("\\s+", -1));
     }
 
     /** Finds an unused column of integers in a table that has one row per key. Increasing integers are times or IDs. */
@@ -110,45 +91,29 @@ final class KeyTable extends LineKeys {
         return KEY_NAMES.contains(line.replace("\"", "").trim().toLowerCase(Locale.ROOT));
     }
 
-    /** Skips titles and comments above the table. Rows separated by spaces may have any length. */
-    private int firstRow(Sample sample, List<List<String>> rows, int usual) {
-        return IntStream.range(0, rows.size())
-                .filter(row -> !sample.lines().get(row).isBlank()
-                        && !sample.lines().get(row).startsWith("#"))
-                .filter(row -> delimiter == Delimiter.SPACES || rows.get(row).size() >= usual)
-                .findFirst()
-                .orElse(0);
-    }
-
-    /** Takes the first row as a header if it has no number although the next row has one, or has a known heading. */
-    private static boolean isHeader(List<List<String>> rows) {
-        return find(rows.get(0), KEY_NAMES) >= 0
-                || (!hasNumber(rows.get(0)) && rows.size() > 1 && hasNumber(rows.get(1)));
-    }
-
-    private static boolean hasNumber(List<String> row) {
-        return row.stream().anyMatch(cell -> NUMBER.matcher(cell).matches());
-    }
-
     private static boolean isColumnNumber(String field) {
         return COLUMN_NUMBER.matcher(field).matches();
     }
 
     private int column(@Nullable String field, List<String> defaults) throws InvalidLineException {
         if (field == null) {
-            return hasHeader ? find(firstRow, defaults) : MISSING;
+            return find(table.names(), defaults);
         }
         int column = isColumnNumber(field)
                 ? Integer.parseInt(field) - 1
-                : find(firstRow, List.of(normalized(Lines.encoded(field))));
+                : find(table.names(), List.of(normalized(Lines.encoded(field))));
         if ((column == MISSING && !field.equals(KeyFields.NONE)) || column >= width) {
-            throw new InvalidLineException(firstLine, "there is no column '" + field + "' in this table" + columns());
+            throw new InvalidLineException(
+                    table.firstLine(), "there is no column '" + field + "' in this table" + columns());
         }
         return column;
     }
 
     private String columns() {
-        String cells = firstRow.stream().limit(30).map(Lines::shown).collect(Collectors.joining(", "));
+        List<String> first = hasHeader
+                ? table.names()
+                : table.firstRows().stream().findFirst().orElse(List.of());
+        String cells = first.stream().limit(30).map(Lines::shown).collect(Collectors.joining(", "));
         return hasHeader
                 ? " with the columns " + cells
                 : " with " + Format.count(width, "column") + ", whose first row is: " + cells;
@@ -170,40 +135,26 @@ final class KeyTable extends LineKeys {
     @Override
     public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException {
         long number = rest.number();
-        if (number == firstLine && possibleRequests != MISSING) {
+        if (number == table.firstLine() && possibleRequests != MISSING) {
             anomalies.add("each row was counted as one request; if " + name(possibleRequests)
                     + " has the number of requests, add --requests-field " + (possibleRequests + 1));
         }
-        if (isLog && line.startsWith("#")) {
-            if (line.startsWith(Sample.FIELDS) && !columnsOfLog(line).equals(firstRow)) {
-                throw new InvalidLineException(number, COLUMNS_CHANGE);
-            }
+        List<String> cells = table.row(line, rest);
+        if (cells == null) {
             return null;
         }
-        if (number < firstLine) {
-            anomalies.add("skipped %s above the table", number);
-            return null;
-        }
-        List<String> cells = delimiter.cells(line, rest);
-        // Concatenated files repeat their header.
-        if (hasHeader && cells.equals(firstRow)) {
-            return null;
-        }
-        if (hasHeader && width > 1 && cells.containsAll(firstRow) && firstRow.containsAll(cells)) {
-            throw new InvalidLineException(number, COLUMNS_CHANGE);
-        }
-        if (cells.size() != width && delimiter != Delimiter.SPACES && !isPadded(cells)) {
+        if (cells.size() != width && !hasSpaces) {
             throw new InvalidLineException(
                     number,
                     "this row has " + Format.count(cells.size(), "cell") + ", but the table has "
                             + Format.count(width, "column")
                             + "; fix or remove the row, and quote cells that contain the separator");
         }
-        if (key >= cells.size() || cells.get(key).isEmpty() || line.trim().isEmpty()) {
+        if (key >= cells.size() || cells.get(key).isEmpty()) {
             anomalies.add("skipped %s without a key", number);
             return null;
         }
-        if (delimiter == Delimiter.SPACES && cells.size() != width) {
+        if (hasSpaces && cells.size() != width) {
             anomalies.add("read %s with an unusual number of columns, perhaps because a key contains spaces", number);
         }
         long count = requests == MISSING ? 1 : number(cells, requests, number);
@@ -215,12 +166,6 @@ final class KeyTable extends LineKeys {
         }
         requestsSoFar += count;
         return new Entry(cells.get(key), count, bytes == MISSING ? 0 : number(cells, bytes, number));
-    }
-
-    /** Returns whether a row is blank, or has only empty cells past the table's last column. */
-    private boolean isPadded(List<String> cells) {
-        return cells.subList(cells.size() < width ? 0 : width, cells.size()).stream()
-                .allMatch(cell -> cell.trim().isEmpty());
     }
 
     private long number(List<String> cells, int column, long line) throws InvalidLineException {
@@ -246,7 +191,9 @@ final class KeyTable extends LineKeys {
 
     private String name(int column) {
         return "column "
-                + (hasHeader && column < firstRow.size() ? "'" + Lines.shown(firstRow.get(column)) + "'" : column + 1);
+                + (column < table.names().size()
+                        ? "'" + Lines.shown(table.names().get(column)) + "'"
+                        : column + 1);
     }
 
     @Override
@@ -256,7 +203,7 @@ final class KeyTable extends LineKeys {
 
     @Override
     public String description() {
-        List<String> parts = new ArrayList<>(List.of(delimiter + (hasHeader ? "" : " without a header")));
+        List<String> parts = new ArrayList<>(List.of(table.delimiter() + (hasHeader ? "" : " without a header")));
         parts.add("key: " + name(key));
         parts.add(requests == MISSING ? "one request per row" : "requests: " + name(requests));
         if (bytes != MISSING) {

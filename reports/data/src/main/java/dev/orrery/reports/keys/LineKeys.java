@@ -22,24 +22,15 @@ abstract class LineKeys implements KeySource {
     @Override
     public @Nullable Entry next(Anomalies anomalies) throws IOException {
         for (String line = lines.next(); line != null; line = lines.next()) {
-            Entry parsed = parse(withoutTracesOfJoining(line, anomalies), lines, anomalies);
+            if (startsAsText && line.indexOf(0) >= 0) {
+                anomalies.add("kept NUL bytes as part of the key in %s", lines.number());
+            }
+            Entry parsed = parse(line, lines, anomalies);
             if (parsed != null) {
                 return parsed;
             }
         }
         return null;
-    }
-
-    /** Handles the start of a second file that was appended to the first, perhaps in another encoding. */
-    private String withoutTracesOfJoining(String line, Anomalies anomalies) {
-        if (line.indexOf(0) >= 0 && startsAsText) {
-            anomalies.add("found NUL bytes, which suggest mixed encodings, in %s", lines.number());
-        }
-        if (!line.startsWith(TextStream.UTF_8_MARK)) {
-            return line;
-        }
-        anomalies.add("removed a byte-order mark from %s", lines.number());
-        return line.substring(TextStream.UTF_8_MARK.length());
     }
 
     @Override

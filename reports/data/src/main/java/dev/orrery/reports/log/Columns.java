@@ -43,6 +43,10 @@ final class Columns {
 
     private int examinedNames;
 
+    /** Why a table is read without its timestamps, or null. */
+    @Nullable
+    String ignoredTimes;
+
     /** Assigns the meanings, with the help of the first lines and the user's list of fields, which may be empty. */
     Columns(Rows rows, Sample head, String given) throws IOException {
         this.rows = rows;
@@ -78,6 +82,9 @@ final class Columns {
                 && IntStream.of(indices(LogField.GRPC)).anyMatch(index -> index == indices(LogField.STATUS)[0])) {
             fields.remove(LogField.STATUS);
         }
+        if (rows instanceof TableRows && has(LogField.DURATION)) {
+            List.of(LogField.START, LogField.TIME, LogField.END).forEach(this::ignoreUnlessReadable);
+        }
         if (has(LogField.START) || (has(LogField.END) && has(LogField.DURATION))) {
             fields.remove(LogField.TIME);
         }
@@ -86,6 +93,19 @@ final class Columns {
                 && has(LogField.END)
                 && !chosenByUser.contains(LogField.DURATION)) {
             fields.remove(LogField.DURATION);
+        }
+    }
+
+    /** Percentiles need no timestamps, so a column of times such as 10:00:01 or 1/2/26 only prevents a rate. */
+    private void ignoreUnlessReadable(LogField stamp) {
+        TimeParser parser = new TimeParser(LatencyUnit.NS);
+        List<String> values = values(stamp).toList();
+        if (!isChosen(stamp)
+                && !values.isEmpty()
+                && values.stream().allMatch(value -> parser.parse(value) == LoggedRequest.UNKNOWN)) {
+            ignoredTimes = "there is no rate, because '" + Lines.shown(values.get(0)) + "' in '" + name(stamp)
+                    + "' is not a number or a date such as 2026-01-31T12:00:00Z";
+            fields.remove(stamp);
         }
     }
 
@@ -107,11 +127,11 @@ final class Columns {
     }
 
     private void readSample(Sample head) throws IOException {
-        byte[] bytes = String.join("\n", head.content()).getBytes(StandardCharsets.ISO_8859_1);
+        byte[] bytes = String.join("\n", head.lines()).getBytes(StandardCharsets.ISO_8859_1);
         Lines lines = new Lines(new ByteArrayInputStream(bytes), false, TextStream.HEAD_BYTES);
         try {
             for (String line = lines.next(); line != null; line = lines.next()) {
-                if (rows.read(line, lines) == Rows.Line.ROW) {
+                if (!line.isBlank() && !line.startsWith("#") && rows.read(line, lines) == Rows.Line.ROW) {
                     sample.add(IntStream.range(0, rows.names().size())
                             .mapToObj(rows::number)
                             .toList());
@@ -229,8 +249,10 @@ final class Columns {
         return chosenByUser.contains(field);
     }
 
+    /** Returns whether the rows have durations, but no timestamps. */
     boolean hasOnlyDurations() {
-        return rows.names().size() == 1 && has(LogField.DURATION);
+        return has(LogField.DURATION)
+                && Stream.of(LogField.START, LogField.TIME, LogField.END).noneMatch(this::has);
     }
 
     int[] indices(LogField field) {

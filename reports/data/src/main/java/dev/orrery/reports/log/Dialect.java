@@ -41,6 +41,9 @@ enum Dialect {
     NGINX("nginx", Stamp.END, "request_time", "duration=request_time:s"),
     NGINX_UPSTREAM("nginx", Stamp.END, "upstream_response_time", "duration=upstream_response_time:s"),
     APACHE("apache", Stamp.START, "time_received", "time=time_received"),
+    CLOUDFRONT("cloudfront", Stamp.END, "x-edge-location cs-uri-stem", "duration=time-taken:s,host=x-host-header"),
+    /** Unlike the W3C's draft, IIS logs milliseconds. */
+    IIS("iis", Stamp.END, "s-ip cs-uri-stem", "duration=time-taken:ms,host=cs-host"),
     /** Any other log with named fields. */
     OTHER("", Stamp.ASSUMED_START, "", "");
 

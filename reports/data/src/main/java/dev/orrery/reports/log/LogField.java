@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,13 +20,14 @@ public enum LogField {
     END("end finish endtime finishtime endedat completedat complete completed completetime return returntime"),
     /** A timestamp that the dialect defines as the start or the end. */
     TIME("msec timeiso8601 timelocal timestamp ts time t at clock datetime date monotonic"),
-    DURATION("duration elapsed latency responsetime requesttime took eventduration"),
+    DURATION("duration elapsed latency responsetime requesttime took timetaken rtt eventduration"),
     LABEL("label name endpoint route f op operation function func fn command cmd action"),
     /** A request line, such as {@code GET /a HTTP/1.1}. */
     REQUEST("request"),
-    METHOD("method requestmethod httpmethod"),
-    URL("requesturi url uri documenturi decodeduri path requesturl requestpath xenvoyoriginpath urloriginal urlpath"),
-    STATUS("status outcome statuscode httpstatus responsecode responsestatus code result state type"),
+    METHOD("method requestmethod httpmethod csmethod"),
+    URL(
+            "requesturi url uri documenturi decodeduri path requesturl requestpath xenvoyoriginpath urloriginal urlpath csuristem"),
+    STATUS("status outcome statuscode httpstatus responsecode responsestatus scstatus code result state type"),
     /** A word that can report a failure or a timeout beside a successful status. */
     OUTCOME("outcome status result success succeeded ok"),
     /** The status of a gRPC call, which fails with the HTTP status 200. */
@@ -36,11 +38,11 @@ public enum LogField {
     /** A message or a flag that only failed requests have. */
     ERROR("error errormessage errormsg exception failure failed iserror haserror"),
     KEY("key k cachekey"),
-    CLIENT("remoteaddr client clientip remoteip downstreamremoteaddress"),
+    CLIENT("remoteaddr client clientip cip remoteip downstreamremoteaddress"),
     HOST("host httphost authority vhost"),
     POOL("pool proxyupstreamname upstreamcluster backendname proxyhost"),
     SERVER("upstreamaddr upstreamhost server upstream backend"),
-    BYTES("bodybytessent bytessent bytes size");
+    BYTES("bodybytessent bytessent scbytes bytes size");
 
     /** The objects in which JSON logs nest the fields of a request, as in {@code httpRequest.latency} or {@code req.url}. */
     private static final Pattern HTTP_OBJECT =
@@ -99,6 +101,12 @@ public enum LogField {
     /** Returns whether a field, or a field nested in it, may report a failure. */
     static boolean mayReportFailure(String name) {
         return FAILURE_NAMES.contains(" " + plain(name));
+    }
+
+    /** Returns whether a name is usual for a timestamp or a duration. */
+    static boolean isNameOfTime(String name) {
+        return Stream.of(START, END, TIME, DURATION)
+                .anyMatch(field -> !field.among(List.of(name)).isEmpty());
     }
 
     boolean isTime() {

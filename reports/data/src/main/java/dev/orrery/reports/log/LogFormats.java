@@ -60,7 +60,7 @@ final class LogFormats {
         if (sample.mostly(RequestLineRows.QUOTED.asPredicate())) {
             return new RequestLineRows();
         }
-        Rows table = new TableRows(lines);
+        Rows table = new TableRows(sample, Lines.encoded(format));
         return table.names().size() > 1 || !durations(table).isEmpty()
                 ? table
                 : objects > 0 ? new JsonRows(lines) : null;

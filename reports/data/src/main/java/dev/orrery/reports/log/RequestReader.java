@@ -43,6 +43,9 @@ public final class RequestReader {
     private long requests;
     private long totalDuration;
 
+    /** The first of the latest rows that look like a spreadsheet's statistics; 0 if there is none, or -1 if requests have such labels. */
+    private long footer;
+
     private RequestReader(TextStream input, Columns columns, LogOptions options) throws InvalidLineException {
         this.columns = columns;
         steps = input.steps();
@@ -61,6 +64,9 @@ public final class RequestReader {
         filter = new RowFilter(columns, anomalies, clock, period);
         fields = new RowFields(columns, anomalies);
         outcomes = new RowOutcome(columns, anomalies);
+        if (columns.ignoredTimes != null && !clock.hasStarts()) {
+            anomalies.add(columns.ignoredTimes);
+        }
         if (clock.assumesStart()) {
             String name = columns.name(LogField.TIME);
             anomalies.add("assumed that '" + name
@@ -96,10 +102,8 @@ public final class RequestReader {
     public @Nullable LoggedRequest next() throws IOException {
         for (String line = lines.next(); line != null; line = lines.next()) {
             long number = lines.number();
-            // A file that was appended to another keeps its byte-order mark.
-            String text =
-                    line.startsWith(TextStream.UTF_8_MARK) ? line.substring(TextStream.UTF_8_MARK.length()) : line;
-            Rows.Line kind = text.isBlank() ? Rows.Line.HEADER : columns.rows.read(text, lines);
+
+            Rows.Line kind = line.isBlank() ? Rows.Line.HEADER : columns.rows.read(line, lines);
             columns.findFailureFields();
             if (kind == Rows.Line.ROW && filter.accepts(number)) {
                 readTimes(number);
@@ -108,12 +112,16 @@ public final class RequestReader {
                 }
             }
             if (kind == Rows.Line.MESSAGE) {
-                unrecognized += DIAGNOSTIC.matcher(text).find() ? 0 : 1;
+                unrecognized += DIAGNOSTIC.matcher(line).find() ? 0 : 1;
                 anomalies.add("skipped %s in another format", number);
             } else if (kind == Rows.Line.UNREADABLE) {
                 unreadable++;
                 anomalies.add("skipped %s with missing, extra or malformed fields", number);
             }
+        }
+        if (footer > 0) {
+            throw new InvalidLineException(
+                    footer, "this row is a total or a statistic of the rows above, not a request; remove it");
         }
         if (clock.rounding() != null && (needsTimes || clock.subtractsTimes())) {
             throw new InvalidLineException(1, String.valueOf(clock.rounding()));
@@ -134,7 +142,7 @@ public final class RequestReader {
         if (problem != null) {
             anomalies.add("could not read the time or the duration in %s; check --log-format and --time-unit", line);
         }
-        rejectTotal(line);
+        watchForFooter(line);
     }
 
     private LoggedRequest current(long line) throws InvalidLineException {
@@ -184,15 +192,18 @@ public final class RequestReader {
                 && (result.status().equals("0") || (result.status().isEmpty() && result.outcome() != Outcome.OK));
     }
 
-    /** Rejects a row in which a spreadsheet has added up the times, because it would count as a very slow request. */
-    private void rejectTotal(long line) throws InvalidLineException {
-        if (requests++ > 1
-                && clock.duration() == totalDuration
-                && totalDuration > 0
+    /** Detects a spreadsheet's total or mean below the table, which would count as a request. Most such rows have no valid timestamp. */
+    private void watchForFooter(long line) {
+        boolean isStatistic = requests++ > 1
+                && footer >= 0
+                && (!clock.hasStarts() || (clock.duration() == totalDuration && totalDuration > 0))
                 && IntStream.range(0, columns.rows.names().size())
                         .mapToObj(columns.rows::get)
-                        .anyMatch(Cells.TOTAL.asMatchPredicate())) {
-            throw new InvalidLineException(line, "this row is the total of the rows above, not a request; remove it");
+                        .anyMatch(Cells.STATISTIC.asMatchPredicate());
+        if (isStatistic && footer == 0) {
+            footer = line;
+        } else if (!isStatistic && footer > 0 && !clock.hasStarts()) {
+            footer = -1;
         }
         totalDuration += Math.max(0, clock.duration());
     }
@@ -217,7 +228,7 @@ public final class RequestReader {
         return period;
     }
 
-    /** Returns whether the file is a plain column of latencies. */
+    /** Returns whether the requests have durations, but no timestamps. */
     public boolean hasOnlyDurations() {
         return columns.hasOnlyDurations();
     }

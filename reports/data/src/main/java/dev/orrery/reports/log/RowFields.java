@@ -81,7 +81,10 @@ final class RowFields {
         hasHosts = columns.has(LogField.HOST)
                 || columns.values(LogField.URL).anyMatch(url -> url.startsWith("http"))
                 || 2 * absolute > columns.sampleSize();
-        query = Math.max(columns.rows.indexOf("args"), columns.rows.indexOf("query_string"));
+        query = Stream.of("args", "query_string", "cs-uri-query")
+                .mapToInt(columns.rows::indexOf)
+                .max()
+                .orElse(-1);
         // JSON logs also have $request_uri under the name uri, which a query or an escape gives away.
         hasDecodedUrls = !columns.has(LogField.REQUEST)
                 && columns.name(LogField.URL).matches("(document_|decoded_)?uri")

@@ -2,24 +2,31 @@ package dev.orrery.reports.log;
 
 import dev.orrery.reports.input.Cells;
 import dev.orrery.reports.input.Delimiter;
-import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Lines;
+import dev.orrery.reports.input.Sample;
+import dev.orrery.reports.input.TextTable;
 import java.io.IOException;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a CSV or TSV file with a header, or with the default columns of JMeter or vegeta. */
+/** The rows of a table with a header, or with the default columns of JMeter or vegeta. */
 final class TableRows implements Rows {
     private static final Pattern JMETER = Pattern.compile("\\d{13},\\d+,.*,(?:text|bin|),(?:true|false),.*");
     private static final Pattern VEGETA = Pattern.compile("\\d{19},\\d{1,3},\\d+,\\d+,\\d+,.*");
 
+    private final TextTable table;
     private final Delimiter delimiter;
     private final List<String> names;
     private final boolean hasDecimalCommas;
+
+    /** The column with the time of day if another column has the date, as in a W3C log; otherwise -1. */
+    private final int timeOfDay;
+
+    private final int date;
 
     /** The cells of a row with quotes. Other rows are split only as far as they are used, which is much faster. */
     private @Nullable List<String> cells;
@@ -27,21 +34,40 @@ final class TableRows implements Rows {
     private final int[] starts;
     private String line = "";
 
-    /** Reads the columns from the first of the given lines. */
-    TableRows(List<String> sample) {
-        String first = sample.get(0);
-        delimiter = Collections.max(
-                List.of(Delimiter.COMMA, Delimiter.SEMICOLON, Delimiter.TAB, Delimiter.PIPE),
-                Comparator.comparingInt(each -> trimmed(each.split(first), 0).size()));
-        names = names(first, delimiter.split(first));
+    /** Finds the columns. The user's list of fields, which may be empty, helps to find the header. */
+    TableRows(Sample sample, String fields) {
+        Predicate<String> isName = name -> LogField.isNameOfTime(name)
+                || Pattern.compile("=" + Pattern.quote(name) + "([:,]|$)")
+                        .matcher(fields)
+                        .find();
+        TextTable detected =
+                new TextTable(sample, Objects.requireNonNullElse(Delimiter.detect(sample), Delimiter.COMMA), isName);
+        // Most text has spaces, so they separate columns only if each has a name.
+        boolean isProse = detected.delimiter() == Delimiter.SPACES
+                && !detected.isLog()
+                && (detected.names().stream().noneMatch(isName)
+                        || detected.firstRows().stream().limit(1).anyMatch(row -> row.size() != detected.width()));
+        table = isProse ? new TextTable(sample, Delimiter.COMMA, isName) : detected;
+        delimiter = table.delimiter();
+        names = table.names().isEmpty() ? defaultNames(sample.lines().get((int) table.firstLine() - 1)) : table.names();
         starts = new int[names.size() + 1];
         hasDecimalCommas = delimiter != Delimiter.COMMA
-                && sample.stream()
-                        .flatMap(row -> delimiter.split(row).stream())
+                && table.firstRows().stream()
+                        .flatMap(List::stream)
                         .anyMatch(cell -> Cells.provesDecimalCommas(cell, delimiter.separator()));
+        date = indexOf("date");
+        int time = indexOf("time");
+        timeOfDay = date >= 0
+                        && time >= 0
+                        && table.firstRows().stream()
+                                .limit(1)
+                                .anyMatch(row ->
+                                        time < row.size() && row.get(time).matches("\\d\\d:.*"))
+                ? time
+                : -1;
     }
 
-    private static List<String> names(String first, List<String> cells) {
+    private List<String> defaultNames(String first) {
         String defaults;
         if (JMETER.matcher(first).matches()) {
             defaults = "timeStamp elapsed label responseCode responseMessage threadName dataType success";
@@ -50,42 +76,30 @@ final class TableRows implements Rows {
         } else if (first.matches(" *\\d+(\\.\\d+)? ?([num]?s)? *")) {
             defaults = "latency";
         } else {
-            return trimmed(cells, 0);
+            return table.firstRows().stream().findFirst().orElse(List.of());
         }
         return Stream.concat(Stream.of(defaults.split(" ", -1)), Stream.generate(() -> "_"))
-                .limit(cells.size())
+                .limit(table.width())
                 .toList();
-    }
-
-    /** Removes the empty cells that spreadsheets add after the last column. */
-    private static List<String> trimmed(List<String> cells, int width) {
-        int end = cells.size();
-        while (end > width && cells.get(end - 1).isEmpty()) {
-            end--;
-        }
-        return cells.subList(0, end);
     }
 
     @Override
     public Line read(String text, Lines rest) throws IOException {
         line = text;
         cells = null;
-        if (text.indexOf('"') < 0 && findCells() && !get(0).isEmpty() && !names.contains(get(0))) {
+        if (rest.number() > table.firstLine() && isPlain(text) && findCells() && !names.contains(get(0))) {
             return Line.ROW;
         }
-        long number = rest.number();
-        List<String> row = trimmed(delimiter.cells(text, rest), names.size());
+        List<String> row = table.row(text, rest);
         cells = row;
-        if (row.equals(names) || trimmed(row, 0).isEmpty()) {
-            return Line.HEADER;
-        }
-        if (row.containsAll(names)) {
-            throw new InvalidLineException(number, "the columns change on this line; split the file here");
-        }
-        if (row.size() == names.size()) {
-            return Line.ROW;
-        }
-        return text.startsWith("#") ? Line.MESSAGE : Line.UNREADABLE;
+        return row == null ? Line.HEADER : row.size() == names.size() ? Line.ROW : Line.UNREADABLE;
+    }
+
+    /** Returns whether a line starts with a value, and each separator in it ends a cell. */
+    private boolean isPlain(String text) {
+        return Character.isLetterOrDigit(text.charAt(0))
+                && text.indexOf('"') < 0
+                && !(delimiter == Delimiter.SPACES && text.contains("  "));
     }
 
     private boolean findCells() {
@@ -101,10 +115,14 @@ final class TableRows implements Rows {
 
     @Override
     public String get(int field) {
+        return field == timeOfDay ? cell(date) + " " + cell(field) + (table.isLog() ? "Z" : "") : cell(field);
+    }
+
+    private String cell(int field) {
         String cell = cells != null
                 ? cells.get(field)
                 : line.substring(starts[field], starts[field + 1] - 1).trim();
-        return Cells.isMissing(cell) ? "" : cell;
+        return Cells.isMissing(cell) || (table.isLog() && cell.equals("-")) ? "" : cell;
     }
 
     @Override
@@ -129,6 +147,6 @@ final class TableRows implements Rows {
 
     @Override
     public String syntax() {
-        return delimiter.toString();
+        return table.isLog() ? "W3C log" : delimiter.toString();
     }
 }

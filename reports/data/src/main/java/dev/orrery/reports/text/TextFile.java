@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 
-/** A text file that is read into memory. It may be gzipped, and in any encoding that {@link TextDecoder} accepts. */
+/** A text file that is read into memory. It may be gzipped, and have a byte-order mark. */
 public final class TextFile {
     private TextFile() {}
 
@@ -21,14 +21,14 @@ public final class TextFile {
         }
     }
 
-    /** Returns the decompressed bytes of a file. */
+    /** Returns the content of a file in UTF-8. */
     public static byte[] bytes(InputStream file) throws IOException {
-        return TextStream.decompressed(file).content().readAllBytes();
+        return TextStream.open(file).content().readAllBytes();
     }
 
-    /** Returns the decompressed bytes of a file. Stops one byte after a limit, so that you can detect a larger file. */
+    /** Returns the content of a file in UTF-8. Stops one byte after a limit, so that you can detect a larger file. */
     public static byte[] bytes(InputStream file, int maxBytes) throws IOException {
-        return TextStream.decompressed(file).content().readNBytes(maxBytes + 1);
+        return TextStream.open(file).content().readNBytes(maxBytes + 1);
     }
 
     /** Returns the text of a resource beside a class. */

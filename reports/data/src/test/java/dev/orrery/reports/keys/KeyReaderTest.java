@@ -40,7 +40,6 @@ final class KeyReaderTest {
                 ("\uFEFF" + LIST).getBytes(UTF_8),
                 ("\uFEFF" + LIST.replace("\n", "\r\n")).getBytes(UTF_16LE),
                 ("\uFEFF" + LIST).getBytes(UTF_16BE),
-                LIST.getBytes(UTF_16LE),
                 gzip(LIST),
                 gzip("\uFEFFuser:1\nuser:é\n", "\uFEFFuser:😀\nuser:1\n"),
                 gzip("user:1\nuser:é\n", "user:😀\nuser:1\n"));
@@ -68,8 +67,7 @@ final class KeyReaderTest {
     void utf16AppendedToALargeFileCausesAWarning() throws Exception {
         KeyReader reader = open("u:1\n".repeat(50_000) + "a\0b\0", null);
         assertEquals(50_001, keys(reader).size());
-        assertEquals(
-                List.of("found NUL bytes, which suggest mixed encodings, in 1 line (line 50001)"), reader.warnings());
+        assertEquals(List.of("kept NUL bytes as part of the key in 1 line (line 50001)"), reader.warnings());
     }
 
     @Test
@@ -220,7 +218,7 @@ final class KeyReaderTest {
     @Test
     void invalidFilesAreRejectedWithTheCause() {
         assertRejected("this looks like JSON", "{\"url\": \"/a\"}\n", null);
-        assertRejected("this is an archive or a spreadsheet", "PK\3\4....", null);
+        assertRejected("extract an archive", "PK\3\4\24\0", null);
         assertRejected("this row has 3 cells, but the table has 2 columns", "key,size\na,1\nb,c,2\nd,3\n", null);
         assertRejected("'1k' in column 'count' is not a number of requests", "key,count\na,1k\n", null);
         assertRejected("there is no column 'url' in this table with the columns key, size", "key,size\na,1\n", "url");

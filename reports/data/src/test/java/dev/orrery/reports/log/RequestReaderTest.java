@@ -231,7 +231,7 @@ final class RequestReaderTest {
                 "! start_ms,latency_ms~1,2~2,fast ! 3",
                 "! start_ms,end_ms~1,2~5,3 ! 3",
                 "! ts,latency_ms~1772618400,2~1772618400000,2 ! 3",
-                "! ts,latency_ms~03/04/2026 10:00:00,2 ! 2",
+                "start=ts ! ts,latency_ms~03/04/2026 10:00:00,2 ! 2",
                 "! start_ms;latency_ms~1;2,5~2;1.234 ! 3",
                 "! start_ms,latency_ms~1,2~latency_ms,start_ms ! 3",
                 "! <testResults> ! 1",

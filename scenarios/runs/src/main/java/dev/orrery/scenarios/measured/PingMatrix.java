@@ -44,7 +44,7 @@ public final class PingMatrix {
      */
     public static PingMatrix parse(String text, @Nullable LatencyUnit unit, @Nullable String column)
             throws MeasurementException {
-        return new PingTableParser(TextTable.parse(text), unit).parse(column);
+        return new PingTableParser(text, unit).parse(column);
     }
 
     /** Adds a measurement. A time of 0 is what tables have in place of no measurement. */

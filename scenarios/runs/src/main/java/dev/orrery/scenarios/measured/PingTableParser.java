@@ -2,8 +2,13 @@ package dev.orrery.scenarios.measured;
 
 import static dev.orrery.scenarios.language.Problem.quoted;
 
+import dev.orrery.reports.input.Delimiter;
+import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.LatencyUnit;
-import dev.orrery.scenarios.measured.TextTable.Row;
+import dev.orrery.reports.input.Lines;
+import dev.orrery.reports.input.SmallTable;
+import dev.orrery.reports.input.SmallTable.Row;
+import dev.orrery.reports.input.TextTable;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -14,10 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The parser of a {@link PingMatrix}: finds the header, the layout and the unit of a table. */
+/** The parser of a {@link PingMatrix}: finds the layout and the unit of a table. */
 final class PingTableParser {
     private static final Pattern TIME =
             Pattern.compile("([0-9][0-9.,]{0,40}|[.,][0-9]{1,40})([eE][-+]?[0-9]{1,3})? ?(\\p{L}*)");
@@ -29,44 +33,52 @@ final class PingTableParser {
     private static final Pattern UNIT_PHRASE = Pattern.compile("(\\bin |[(\\[])\\p{L}++(?!-)");
 
     private final TextTable table;
+
+    /** The header, which may have no cells, and then the rows. */
+    private final List<Row> rows = new ArrayList<>();
+
     private final @Nullable LatencyUnit givenUnit;
     private final PingMatrix matrix = new PingMatrix();
 
     /** Whether a number has a comma that can only be a decimal comma. */
     private final boolean hasDecimalCommas;
 
-    PingTableParser(TextTable table, @Nullable LatencyUnit givenUnit) {
-        this.table = table;
+    PingTableParser(String text, @Nullable LatencyUnit givenUnit) throws MeasurementException {
+        try {
+            SmallTable read = SmallTable.read(
+                    text, name -> FROM.matcher(PingMatrix.normalized(name)).matches());
+            table = read.layout();
+            rows.add(read.header());
+            rows.addAll(read.rows());
+        } catch (InvalidLineException invalid) {
+            throw new MeasurementException((int) invalid.line(), String.valueOf(invalid.getMessage()));
+        }
+        // Spreadsheets often have empty columns to the left of a table.
+        while (rows.size() > 1 && rows.stream().allMatch(row -> row.cell(0).isEmpty())) {
+            rows.replaceAll(
+                    row -> new Row(row.line(), row.cells().stream().skip(1).toList()));
+        }
         this.givenUnit = givenUnit;
-        hasDecimalCommas = table.rows().stream()
+        hasDecimalCommas = rows.stream()
                 .flatMap(row -> row.cells().stream())
                 .map(TIME::matcher)
                 .filter(Matcher::matches)
                 .map(time -> time.group(1))
                 .anyMatch(number -> number.matches("[0-9]*,[0-9]+")
-                        && (table.separator() == ';' || !GROUPED.matcher(number).matches()));
+                        && (table.delimiter() == Delimiter.SEMICOLON
+                                || !GROUPED.matcher(number).matches()));
     }
 
     PingMatrix parse(@Nullable String column) throws MeasurementException {
-        List<Row> rows = table.rows();
-        int firstData = IntStream.range(0, rows.size())
-                .filter(i -> rows.get(i).cells().stream().skip(1).anyMatch(PingTableParser::isTime))
-                .findFirst()
-                .orElseThrow(() -> new MeasurementException("found no ping times: expected a matrix with the zones"
-                        + " in its first row and column, or the columns from,to,rtt"));
-        // Titles may precede the header, and rows without times may follow it.
-        int header = -1;
-        for (int i = 0; i < firstData; i++) {
-            header = header < 0 || filled(rows.get(i)) >= filled(rows.get(header)) ? i : header;
+        Row names = rows.get(0);
+        List<Row> body = rows.stream().skip(1).filter(row -> filled(row) > 1).toList();
+        if (body.stream().flatMap(row -> row.cells().stream().skip(1)).noneMatch(PingTableParser::isTime)) {
+            throw new MeasurementException("found no ping times: expected a matrix with the zones"
+                    + " in its first row and column, or the columns from,to,rtt");
         }
-        Row names = header < 0 ? table.commentedHeader() : rows.get(header);
-        List<Row> body = rows.subList(header + 1, rows.size()).stream()
-                .filter(row -> filled(row) > 1 && !row.cells().equals(names.cells()))
-                .toList();
         // In a sentence, only "in ms" and "(ms)" state a unit, unlike "one ping per second".
-        String titles = Stream.concat(
-                        table.comments().stream(),
-                        rows.stream().limit(Math.max(0, header)).map(row -> String.join(" ", row.cells())))
+        String titles = table.titles().stream()
+                .map(Lines::decoded)
                 .flatMap(title -> UNIT_PHRASE.matcher(title).results())
                 .map(MatchResult::group)
                 .collect(Collectors.joining(" "));
@@ -74,7 +86,7 @@ final class PingTableParser {
         int to = indexOf(names, TO);
         if (from >= 0 && to >= 0) {
             readPairs(names, body, from, to, column, titles);
-        } else if (!body.isEmpty() && body.stream().allMatch(row -> isLabel(row.cell(1)))) {
+        } else if (body.stream().allMatch(row -> isLabel(row.cell(1)))) {
             readPairs(names, body, 0, 1, column, titles);
         } else if (column != null) {
             throw new MeasurementException("this is a matrix, so it has no column to choose: remove 'column'");
@@ -90,7 +102,7 @@ final class PingTableParser {
     private void readMatrix(Row header, List<Row> body, String titles) throws MeasurementException {
         List<String> zones = new ArrayList<>(header.cells());
         String corner = PingMatrix.normalized(header.cell(0));
-        boolean hasCorner = table.rows().stream()
+        boolean hasCorner = rows.stream()
                         .noneMatch(row -> row.line() > header.line()
                                 && PingMatrix.normalized(row.cell(0)).equals(corner))
                 || corner.isEmpty();
@@ -99,9 +111,7 @@ final class PingTableParser {
         }
         matrix.describe(zones.get(0) + " " + titles);
         LatencyUnit named = unitIn(zones.get(0) + " " + titles);
-        while (zones.get(zones.size() - 1).isEmpty() && zones.size() > 1) {
-            zones.remove(zones.size() - 1);
-        }
+
         Set<String> columns = new HashSet<>();
         for (String zone : zones.subList(1, zones.size())) {
             checkNew(zone, columns, header, "column");

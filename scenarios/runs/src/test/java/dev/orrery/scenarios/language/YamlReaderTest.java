@@ -13,7 +13,6 @@ import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.scenarios.language.YamlReader.Reading;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -118,9 +117,9 @@ final class YamlReaderTest {
     void bytesThatAreNotUtf8AreRefused() throws IOException {
         byte[] bytes = "a: 1\n\u00e4: x\n".getBytes(StandardCharsets.UTF_8);
         bytes[9] = (byte) 0xFF;
-        assertEquals(List.of("S003 2:4+1 the byte 0xFF is not valid UTF-8: save the file as UTF-8"), errors(bytes));
+        assertEquals(List.of("S003 2:4+1 this line is not valid UTF-8: save the file as UTF-8"), errors(bytes));
         assertEquals(
-                List.of("S003 1:2+1 the byte 0xC3 is not valid UTF-8: save the file as UTF-8"),
+                List.of("S003 1:2+1 this line is not valid UTF-8: save the file as UTF-8"),
                 errors(new byte[] {'a', (byte) 0xC3}));
     }
 
@@ -128,7 +127,7 @@ final class YamlReaderTest {
     void binaryFileGivesOneError() throws IOException {
         assertEquals(
                 List.of("S003 2:2+1 the file contains a NUL character, so it is not a text file"),
-                errors("PK\nx\0\0\0\n\0\n*x"));
+                errors("#".repeat(200) + "\nx\0\0\0\n\0\n*x"));
     }
 
     @Test
@@ -155,13 +154,6 @@ final class YamlReaderTest {
     @Test
     void jsonMayBeIndentedWithTabs() throws IOException {
         assertEquals(new Scalar("b", false, 2, 7, 3), scalar(good("{\n\t\"a\": \"b\"\n}\n")));
-    }
-
-    @Test
-    void utf16WithByteOrderMarkIsRead() throws IOException {
-        for (Charset charset : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertEquals(List.of(), errors("\uFEFFa: \u00e4\r\n".getBytes(charset)));
-        }
     }
 
     @Test

@@ -9,7 +9,7 @@ public final class PlainFile {
     private PlainFile() {}
 
     /** Returns a file unchanged, without a head. */
-    public static TextStream decompressed(InputStream file) {
+    public static TextStream open(InputStream file) {
         return new TextStream(file, "", List.of());
     }
 }

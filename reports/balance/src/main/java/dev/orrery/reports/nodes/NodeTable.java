@@ -1,0 +1,65 @@
+package dev.orrery.reports.nodes;
+
+import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.input.SmallTable;
+import dev.orrery.reports.input.SmallTable.Row;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads a table with a column of node names, and optionally columns of weights and zones. */
+final class NodeTable {
+    static final Pattern NAME = Pattern.compile("(?i)(name|node|host|hostname|server|address)s?:?");
+    private static final Pattern WEIGHT = Pattern.compile("(?i)weights?");
+    private static final Pattern ZONE = Pattern.compile("(?i)(zone|rack)s?");
+
+    private NodeTable() {}
+
+    /** Returns each row as a line of a {@link PlainList}, or null if the text has no header with a column of names. */
+    static @Nullable List<Line> lines(String text) {
+        SmallTable table;
+        try {
+            table = SmallTable.read(text, NAME.asMatchPredicate());
+        } catch (InvalidLineException invalid) {
+            throw new NodeFileException((int) invalid.line(), String.valueOf(invalid.getMessage()));
+        }
+        Row header = table.header();
+        int name = column(header, NAME);
+        // A single column could also be a list that has a node with such a name.
+        if (name < 0 || header.cells().size() == 1) {
+            return null;
+        }
+        int weight = column(header, WEIGHT);
+        int zone = column(header, ZONE);
+        for (int column = 0; column < header.cells().size(); column++) {
+            if (!List.of(name, weight, zone).contains(column)
+                    && !header.cell(column).isEmpty()) {
+                throw new NodeFileException(
+                        header.line(),
+                        "the column '" + header.cell(column)
+                                + "' could change the placement: keep only the columns name, weight and zone");
+            }
+        }
+        return table.rows().stream()
+                .map(row -> line(row, header.cells().size(), row.cell(name), row.cell(weight), row.cell(zone)))
+                .toList();
+    }
+
+    private static Line line(Row row, int width, String name, String weight, String zone) {
+        if (row.cells().size() > width || name.isEmpty() || name.contains(" ")) {
+            throw new NodeFileException(
+                    row.line(), "this row must have a name without spaces, and at most " + width + " cells");
+        }
+        return new Line(
+                row.line(),
+                name + "=" + (weight.isEmpty() ? "1" : weight.replace(',', '.')) + (zone.isEmpty() ? "" : "@" + zone));
+    }
+
+    private static int column(Row header, Pattern name) {
+        return IntStream.range(0, header.cells().size())
+                .filter(column -> name.matcher(header.cell(column)).matches())
+                .findFirst()
+                .orElse(-1);
+    }
+}

@@ -1,0 +1,78 @@
+package dev.orrery.reports.log;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class TableRowsTest {
+    private static final String IIS = """
+            #Software: Microsoft Internet Information Services 10.0
+            #Fields: date time s-ip cs-method cs-uri-stem cs-uri-query sc-status time-taken
+            2026-01-05 10:00:01 10.0.0.1 GET /cart - 200 250
+            """;
+
+    @Test
+    void iisLogsTheEndInUtcAndRepeatsItsHeader() throws IOException {
+        assertEquals(
+                List.of("2026-01-05T10:00:00.750Z 250 /cart OK", "2026-01-05T10:00:00.750Z 250 /cart?a=1 FAILED"),
+                requests(IIS + IIS.replace("- 200", "a=1 404")));
+    }
+
+    @Test
+    void cloudFrontLogsSeconds() throws IOException {
+        assertEquals(List.of("2026-01-05T10:00:00.998Z 2 /a OK"), requests("""
+                #Version: 1.0
+                #Fields: date time x-edge-location cs-method cs-uri-stem sc-status time-taken
+                2026-01-05\t10:00:01\tFRA2\tGET\t/a\t200\t0.002
+                """));
+    }
+
+    @Test
+    void dateAndTimeMayBeSeparateColumns() throws IOException {
+        assertEquals(
+                List.of("2026-01-05T10:00:01Z 7 /a OK"),
+                requests("Date,Time,Latency (ms),URL\n2026-01-05,10:00:01,7,/a\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run,latency_ms\n1,7\n2,9\n",
+                "time,latency_ms\n10:00:01,7\n10:00:02,9\n",
+                "run  rtt_ms\n1    7\n2    9\n",
+                "Test 1\nResponse time (ms)\n7\n9\n",
+                "#,latency_ms\n1,7\n2,9\n"
+            })
+    void durationsNeedNoTimestamps(String table) throws IOException {
+        RequestReader log = open(table);
+        List<Long> durations = new ArrayList<>();
+        for (LoggedRequest request = log.next(); request != null; request = log.next()) {
+            durations.add(request.duration());
+        }
+        assertEquals(List.of(7_000_000L, 9_000_000L), durations);
+        assertFalse(log.has(LogField.START));
+    }
+
+    private static List<String> requests(String table) throws IOException {
+        RequestReader log = open(table);
+        List<String> requests = new ArrayList<>();
+        for (LoggedRequest request = log.next(); request != null; request = log.next()) {
+            requests.add(Instant.ofEpochSecond(0, request.start()) + " " + request.duration() / 1_000_000 + " "
+                    + request.key() + " " + request.outcome());
+        }
+        return requests;
+    }
+
+    private static RequestReader open(String table) throws IOException {
+        return RequestReader.open(new ByteArrayInputStream(table.getBytes(UTF_8)), LogOptions.DETECT);
+    }
+}
