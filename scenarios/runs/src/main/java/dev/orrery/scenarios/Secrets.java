@@ -23,7 +23,7 @@ public final class Secrets {
                     + "(\"[^\"]*\"|'[^']*'|(?<=:)[^\\s/]+(?=@)|(?<=[?&;]password=)[^\\s&;]+|[^\\s\"']+)");
 
     /** A shorter value, such as a port, cannot be told from other text. */
-    private static final int MIN_LENGTH = 6;
+    public static final int MIN_LENGTH = 6;
 
     private static final Pattern PLAIN_WORDS = Pattern.compile("[A-Z]?[a-z -]+");
     private static final Pattern NUMBER = Pattern.compile("[0-9.-]+");

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.assess.Assessment;
 import dev.orrery.scenarios.assess.AssessmentPlan;
 import dev.orrery.scenarios.assess.AssessmentReport;
@@ -143,7 +144,7 @@ final class AssessCommand extends Subcommand {
 
     private void report(ScenarioArgument argument, Assessment assessment, CommandOutput output) throws FolderException {
         List<String> words = new ArrayList<>(List.of("assess", cluster));
-        words.addAll(argument.options());
+        argument.options().stream().map(Secrets::withoutPasswords).forEach(words::add);
         words.addAll(real ? List.of("--real") : List.of());
         words.addAll(List.of("--seeds", seeds().toString()));
         List<String> notes = new ArrayList<>(override.configuration().notes());
@@ -178,6 +179,10 @@ final class AssessCommand extends Subcommand {
     private String reproduction(Finding breach) {
         List<String> options = ScenarioArgument.options(
                 Objects.requireNonNull(breach.mode().subject()).overrides());
-        return new Reproduction(cluster, breach.failures().get(0).seed(), options).typed();
+        return new Reproduction(
+                        cluster,
+                        breach.failures().get(0).seed(),
+                        options.stream().map(Secrets::withoutPasswords).toList())
+                .typed();
     }
 }

@@ -173,9 +173,11 @@ final class Dialects {
             String name = words[0].toLowerCase(Locale.ROOT);
             if (words.length > 1 && primaries.indexOf(words[1]) > 0) {
                 if (name.matches("monitor|down-after-milliseconds")) {
-                    report.warn(directive.place() + ": " + name
-                            + " is for another primary than the first in the file, so it is ignored;"
-                            + " to simulate that primary, specify a file with only its lines");
+                    report.voidResult(
+                            "primaries",
+                            directive.place() + ": " + name
+                                    + " is for another primary than the first in the file, so it is ignored;"
+                                    + " to simulate that primary, specify a file with only its lines");
                 }
             } else if (name.equals("monitor")) {
                 own.add(directive.as("quorum", words.length == 5 ? words[4] : "?"));

@@ -123,6 +123,15 @@ cassandra-4.1:
     disk_failure_policy: stop
     commit_failure_policy: stop
     allocate_tokens_for_local_replication_factor: ""
+  voids:
+    commitlog_sync_period:
+      when: "(?!(10s|10000ms)$).+"
+      if: [{commitlog_sync: {periodic: true, "*": false}}, true]
+      why: "a simulated server syncs every 10 s, so a power loss loses other writes; use 10s, or commitlog_sync: batch"
+    commitlog_sync_period_in_ms:
+      when: "(?!10000$).+"
+      if: [{commitlog_sync: {periodic: true, "*": false}}, true]
+      why: "a simulated server syncs every 10 s, so a power loss loses other writes; use 10000, or commitlog_sync: batch"
 
 postgres-patroni:
   names: patroni|spilo|postgres|postgresql|timescaledb

@@ -130,6 +130,22 @@ final class PlantedTokenTest {
         orrery(2, "validate ~/in/own.yaml --set test.environment.KEY=[" + TOKEN + "-and-more-text-than-the-hash,[]");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "services: {api: {comand: a, environment: {A: b, KEY: TOKEN}}}",
+                "services: {api: {command: a, enviroment: ['KEY=TOKEN']}}",
+                "services: {api: {comand: redis-cli --password TOKEN}}",
+                "services:\n  api:\n    environment:\n      KEY: TOKEN: x",
+                "services:\n  api:\n    environment:\n    - KEY=a\n    - KEY=TOKEN: [",
+                "services:\n  api:\n    environment:\n      KEY: [TOKEN]"
+            })
+    void lineThatAnErrorQuotes(String services) throws IOException {
+        write("own.yaml", "name: own\ntest: {run: sleep 1}\n" + services + "\n");
+        orrery(2, "validate ~/in/own.yaml");
+        orrery(2, "validate ~/in/own.yaml --json");
+    }
+
     /** The environment also has a number and a word that the history needs, so the filter must not change the verdict. */
     @ParameterizedTest
     @ValueSource(strings = {"output", "/data/history.jsonl"})

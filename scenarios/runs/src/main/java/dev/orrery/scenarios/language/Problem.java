@@ -37,6 +37,11 @@ public record Problem(
         }
     }
 
+    /** Returns this problem with another message. */
+    public Problem withMessage(String other) {
+        return new Problem(code, file, line, column, length, other, suggestion);
+    }
+
     /** Quotes a piece of a file for a message: in one line, shortened, and without terminal control characters. */
     public static String quoted(String text) {
         StringBuilder shown = new StringBuilder("'");

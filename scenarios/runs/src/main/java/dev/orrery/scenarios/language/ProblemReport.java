@@ -118,7 +118,7 @@ public record ProblemReport(List<SourceText> sources, List<Problem> problems) {
         return sources.stream()
                 .filter(source -> source.name().equals(problem.file()))
                 .findFirst()
-                .map(source -> source.line(problem.line()))
+                .map(source -> source.withoutSecrets(problem.line(), source.line(problem.line())))
                 .orElse("")
                 .codePoints()
                 .toArray();

@@ -159,10 +159,15 @@ public final class ArrivalSample {
                 + ", service times from " + (log.field(WORK) == null ? "'cpu'" : WORK);
     }
 
+    /** Returns whether the log has later requests that did not fit. */
+    public boolean isCut() {
+        return requests.size() < total;
+    }
+
     /** Returns what was skipped or assumed. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(log.warnings());
-        if (requests.size() < total) {
+        if (isCut()) {
             warnings.add("the file has " + Counted.of(total, "request") + ", but only the first "
                     + Counted.of(requests.size(), "request") + " fit into a scenario, so the load ends at "
                     + Durations.brief(requests.get(requests.size() - 1).at()));

@@ -12,6 +12,7 @@ import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.measured.ArrivalSample;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.shared.Requests;
 import java.io.IOException;
@@ -128,6 +129,32 @@ final class ArrivalsTest {
 
         assertEquals("early", arrivals(reading).get(0).key());
         assertEquals(List.of(ProblemCode.PARTIAL_KEY_FILE), codes(reading));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "20000, 0"})
+    void runThatOutlastsTheStoredRequestsCannotPass(int lastMillis, int notSimulated, @TempDir Path directory)
+            throws IOException {
+        String rows = "at_ms,key\n1,a\n" + (lastMillis + ",b\n").repeat(ArrivalSample.MAX_REQUESTS);
+
+        assertEquals(
+                notSimulated,
+                Objects.requireNonNull(log(directory, rows, "").scenario())
+                        .notSimulated()
+                        .size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2s, INCONCLUSIVE", "3s, PASS"})
+    void runThatEndsBeforeItsLastStageCannotPassWithSeed0(String duration, Verdict verdict) {
+        String stages = "workload: {name: requests, stages: [{rate: 10/s, for: 2s}, {rate: 90/s, for: 1s}]}";
+
+        assertEquals(
+                verdict,
+                run("system: load-balancer\nduration: " + duration + "\n" + stages)
+                        .result()
+                        .outcome()
+                        .verdict());
     }
 
     @Test

@@ -90,6 +90,11 @@ final class ArrivalKeys {
         sample.warnings()
                 .forEach(warning -> scope.problem(
                         ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), InputFiles.inScenarioTerms(warning)));
+        long last = sample.requests().get(sample.requests().size() - 1).at();
+        if (sample.isCut() && last < scope.known(Facts.END).orElse(Long.MAX_VALUE)) {
+            files.omit("the requests of the log after " + Durations.brief(last)
+                    + " do not fit into a scenario: shorten 'duration' to less than that");
+        }
         return new FileForm.Loaded<>(
                 sample.requests(),
                 Counted.of(sample.requests().size(), "request") + " from " + values.get(FILE) + " ("

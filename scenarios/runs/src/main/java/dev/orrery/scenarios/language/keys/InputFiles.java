@@ -39,6 +39,8 @@ final class InputFiles implements FileForm.Source {
     private final Path directory;
     private final IdentityHashMap<YamlNode, Replacement> replacements = new IdentityHashMap<>();
 
+    private final List<String> omitted = new ArrayList<>();
+
     private record Replacement(String yaml, String note) {}
 
     /** Creates the files of a scenario in a directory. */
@@ -73,6 +75,16 @@ final class InputFiles implements FileForm.Source {
         } catch (InvalidLineException invalid) {
             throw new MeasurementException(invalid.line(), inScenarioTerms(String.valueOf(invalid.getMessage())));
         }
+    }
+
+    /** Records a part of a file that the run needs but cannot have, with a fix. */
+    void omit(String problemAndFix) {
+        omitted.add(problemAndFix);
+    }
+
+    /** Returns whether the {@linkplain #resolvedText resolved text} lists such a part. */
+    boolean hasOmissions() {
+        return !omitted.isEmpty();
     }
 
     /** Replaces the command-line option in a message of the log reader with the key that a scenario has for it. */
@@ -160,6 +172,11 @@ final class InputFiles implements FileForm.Source {
                 body.append(' ').append(flow(entry.value(), key, notes));
             }
             body.append('\n');
+        }
+        if (hasOmissions() && root.at("not-simulated") == null) {
+            body.append("not-simulated: ")
+                    .append(omitted.stream().map(Flow::quoted).toList())
+                    .append('\n');
         }
         StringBuilder comments = new StringBuilder();
         source.lines().stream()

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StudySpec;
@@ -62,6 +63,9 @@ public final class ScenarioReader {
                 : StoredText.of(files.resolvedText(root, file.source(), overrides), file.source(), scenario, overrides);
         boolean isValid =
                 StoredText.fits(stored, root, scope) && file.problems().isEmpty();
+        if (isValid && stored != null && files != null && files.hasOmissions()) {
+            scenario = read(name, stored, Overrides.NONE, catalog).scenario();
+        }
         return new Reading(
                 file.source(),
                 overrides,
@@ -83,7 +87,7 @@ public final class ScenarioReader {
 
     /** Reads such a text from a stream, which stays open. */
     public static Reading read(String name, InputStream stream) throws IOException {
-        return parse(name, stream.readNBytes(YamlReader.MAX_BYTES + 1), Overrides.NONE, Catalog.onClassPath(), null);
+        return parse(name, TextFile.bytes(stream, YamlReader.MAX_BYTES), Overrides.NONE, Catalog.onClassPath(), null);
     }
 
     private static @Nullable Scenario scenario(YamlNode root, SourceText source, Scope scope) {
@@ -98,6 +102,7 @@ public final class ScenarioReader {
     private static List<Problem> located(YamlReader.Reading file, List<Problem> ofKeys, Overrides overrides) {
         return Stream.concat(file.problems().stream(), ofKeys.stream())
                 .map(problem -> overrides.locate(problem, file.source()))
+                .map(problem -> problem.withMessage(file.source().withoutSecrets(problem.line(), problem.message())))
                 .sorted(Problem.BY_PLACE)
                 .toList();
     }

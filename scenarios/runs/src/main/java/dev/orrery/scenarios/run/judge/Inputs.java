@@ -10,6 +10,7 @@ import dev.orrery.sim.fault.MembershipFault;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
+import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,12 @@ public final class Inputs {
             Fault fault = planned.fault();
             if (fault.action() instanceof MembershipFault.ReplaceNode && selectsSeveral(fault.target(), scenario)) {
                 lines.add("replace-node replaces only the first of its targets: write one fault for each server");
+            }
+        }
+        if (scenario.workload().load() instanceof Load.Open open) {
+            List<Load.Stage> earlier = open.stages().subList(0, open.stages().size() - 1);
+            if (earlier.stream().mapToLong(Load.Stage::length).sum() >= scenario.duration()) {
+                lines.add("the run ended before the last stage of the load: increase 'duration', or remove that stage");
             }
         }
         return lines.isEmpty()
