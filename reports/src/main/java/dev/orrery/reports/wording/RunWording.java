@@ -66,8 +66,7 @@ public final class RunWording {
     public static Optional<String> unrecovered(RunResult result) {
         return Optional.of(result.details().unrecovered())
                 .filter(scopes -> !scopes.isEmpty())
-                .map(scopes -> (scopes.stream().anyMatch(scope -> scope.startsWith("key ")) ? "at least " : "")
-                        + Counted.first(3, scopes) + " never succeeded again");
+                .map(scopes -> Counted.first(3, scopes) + " never succeeded again");
     }
 
     /** Returns where a check failed, such as {@code at 12.3ms, step 4812}; empty if that is unknown. */

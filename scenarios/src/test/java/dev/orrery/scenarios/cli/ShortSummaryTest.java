@@ -106,6 +106,7 @@ final class ShortSummaryTest {
                 "pause: {target: leader}                     | pause n2 (leader)",
                 "partition: {shape: halves}                  | partition (halves)",
                 "partition: {target: n1, direction: to}      | partition to n1",
+                "partition: {groups: [[n1, n3], [n2, n3]], direction: from} | partition from n1 to n2 (leader)",
                 "partition: {between: [n1, [c1, n3]]}      | partition between n1 and c1, n3",
                 "loss: {percent: 10%}                        | loss between all servers"
             })

@@ -36,7 +36,7 @@ public record RunOutput(CommandOutput output) {
     void begin(Subject subject, String seeds) {
         if (output.isDetailed()) {
             output.printWrapped(List.of(RunSummary.heading(subject, seeds, output.symbols())));
-            subject.inputs().forEach(note -> output.printField("input", note));
+            subject.inputs().forEach(note -> output.printWrapped(List.of(TextLayout.field("input", note))));
         }
     }
 

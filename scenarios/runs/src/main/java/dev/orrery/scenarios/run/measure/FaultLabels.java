@@ -122,8 +122,15 @@ final class FaultLabels {
         if (groups.size() > 2) {
             return Stream.of("(" + groups.size() + " groups)");
         } else if (groups.size() == 2 && !Collections.disjoint(groups.get(0), groups.get(1))) {
-            return Stream.of("between " + side(groups.get(0), groups.get(1), fault) + " and "
-                    + side(groups.get(1), groups.get(0), fault));
+            String first = side(groups.get(0), groups.get(1), fault);
+            String second = side(groups.get(1), groups.get(0), fault);
+            // The kind of a one-way partition already ends with its direction.
+            return Stream.of(
+                    switch (((Partition) fault.planned().fault()).direction()) {
+                        case BOTH -> "between " + first + " and " + second;
+                        case FROM -> first + " to " + second;
+                        case TO -> first + " from " + second;
+                    });
         }
         return nodes(fault.nodes().stream().map(NodeId::name).toList(), target.role(), fault);
     }
