@@ -70,13 +70,6 @@
       <artifactId>bench</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Rewrites the program's jar when it is built. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-      <version>${asm.version}</version>
-      <optional>true</optional>
-    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
@@ -171,28 +164,6 @@
                   <resource>META-INF/NOTICE.txt</resource>
                 </transformer>
               </transformers>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <!-- Links the lambdas of that jar beforehand, so that it starts faster; see the package scenarios.link. -->
-      <plugin>
-        <artifactId>maven-antrun-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>link</id>
-            <phase>package</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <java classname="dev.orrery.scenarios.link.Linker" classpathref="maven.runtime.classpath" fork="true" failonerror="true">
-                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
-                  <arg file="${project.build.directory}/orrery.jar"/>
-                </java>
-              </target>
             </configuration>
           </execution>
         </executions>

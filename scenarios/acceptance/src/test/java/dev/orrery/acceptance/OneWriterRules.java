@@ -12,14 +12,13 @@ import java.util.regex.Pattern;
 final class OneWriterRules {
     private static final String WRITER = "scenarios.folder.(Draft|Staging|Manifest|OutputFile|LatestRun)";
 
-    /** Classes that write only temporary files, caches, simulated disks or Orrery's own jar. */
+    /** Classes that write only temporary files, caches or simulated disks. */
     private static final String NO_OUTPUT = String.join(
             "|",
             "sim.runtime.TemporaryFiles",
             "reports.chart.Fonts",
             "reports.keys.KeyStore",
             "scenarios.export.TraceFormat",
-            "scenarios.link.Linker",
             "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",
             "junit.Determinism",
             "programs.(FlakyService|rewrite.(AgentLoader|ClassStore|ProgramAgent))",

@@ -4,15 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -34,30 +30,6 @@ final class JarIT {
     @Test
     void jarGivesTheSameRunOnALaterJdk() throws Exception {
         assertEquals(version(ProjectFiles.java()), version(SecondJdk.java()));
-    }
-
-    /** A class is verified before its methods are listed. Many of these are written by the build, and no command needs them all. */
-    @Test
-    @Tag("slow")
-    @Tag("platform")
-    void linkedClassesAreValid() throws Exception {
-        URL[] path = {ProjectFiles.jar().toUri().toURL()};
-        try (JarFile jar = new JarFile(ProjectFiles.jar().toFile());
-                URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
-            int lambdas = 0;
-            for (JarEntry entry : Collections.list(jar.entries())) {
-                if (entry.getName().matches("(dev/orrery|picocli)/.*\\.class")
-                        && !entry.getName().contains("/spark/")) {
-                    Class<?> type = loader.loadClass(
-                            entry.getName().replace(".class", "").replace('/', '.'));
-                    lambdas += type.getDeclaredMethods().length > 0
-                                    && type.getName().contains("$$Lambda")
-                            ? 1
-                            : 0;
-                }
-            }
-            assertTrue(lambdas > 1000, lambdas + " classes of lambdas");
-        }
     }
 
     @Test
