@@ -8,11 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.history.Operation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,58 +53,73 @@ final class ServiceHistoryTest extends ServiceRuns {
                         .indexOf("--hunt"));
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
-            0 # op write 1; op read 1 # ``
-            1 # op write 1; op write 2; op read 1 # ``
-            0 # op write 1; op write 2; op read 1 # checks: [sequential]
-            1 # op write 1; op write 2; op read 1 # checks: [sequential, linearizable]
-            0 # op write 1; op write 2; op read 1 # expect: linearizable
-            1 # op write 1; op read 1 # expect: linearizable
-            3 # true # expect: linearizable
-            0 # op write 0; op write 1 1 info; op read 1 # ``
-            3 # op write 1 1 info; op read null # ``
-            3 # op read null # ``
-            3 # op write 1; op read 1; for i in 1 2 3 4 5; do op read null 0.5 fail; done # ``
-            0 # op write 1; for i in 1 2 3 4 5; do op read null 0.5 fail; done; op read 1 # ``
-            3 # op write 1; op read 1; sleep 2; op write 2 # faults: [{kill: idle, at: 1s}]
-            3 # ORIGIN=1767225600000000000; op write 1; op read 1; sleep 3 # faults: [{kill: idle, at: 1s}]
-            0 # ORIGIN=1767225600000000000; op write 1; sleep 3; op read 1 # faults: [{kill: idle, at: 1s}]
-            3 # op enqueue 1 1 info; op dequeue null # ``
-            3 # op write 1; op read 1; sleep 2; op read null 1 fail # faults: [{kill: idle, at: 1s}]
-            0 # op write 1; sleep 2; op read 1; op read null 1 fail # faults: [{kill: idle, at: 1s}]
-            1 # op write 1; op read 2; sleep 2; op read null 1 fail # faults: [{kill: idle, at: 1s}]
-            3 # ORIGIN=1767225600000000000; op write 1; op read 1; op read null 3 fail # faults: [{kill: idle, at: 1s}]
-            3 # ORIGIN=1767225600000000000; op write 1; op read 1; sleep 3; op write 2 # faults: [{kill: idle, at: 1s}]
-            3 # ORIGIN=1767225600000000000; op write 1; sleep 3; op read 1; op read null 0.1 fail # faults: [{kill: idle, at: 1s}]
-            3 # op enqueue 1; op dequeue 1; sleep 2; op enqueue 2; op dequeue null 1 fail # faults: [{kill: idle, at: 1s}]
-            0 # op enqueue 1; sleep 2; op dequeue 1 # faults: [{kill: idle, at: 1s}]
-            1 # op write 1 1 fail; op read 1 # ``
-            1 # op lock null; op lock null # ``
-            3 # op write 1 1 info; op read null 1 fail # ``
-            3 # true # ``
-            3 # touch /data/ops.jsonl # ``
-            3 # echo [] > /data/ops.jsonl # ``
-            3 # op write 1; op read 1; echo { >> /data/ops.jsonl # ``
-            3 # op juggle 1 # ``
-            3 # op write 1; op read null 0.01 fail # ``
-            3 # op write 1; op read 1 # checks: [in-order]
-            2 # op write 1 # checks: [linearisabel]
-            1 # op write 1; op read 1; false # ``
-            0 # op write 1 0.3; op read 1 # thresholds: {read-latency.max: < 20ms, write-latency.max: < 310ms}
-            1 # op write 1 0.3; op read 1 # thresholds: {op-latency.max: < 290ms}
-            3 # op write 1; op read 1 # thresholds: {cas-latency.max: < 1s}
-            3 # op write 1; op read 1 1 fail; op read 1 # thresholds: {op-latency.max: < 2s}
-            1 # op write 1; op read 1; event invoke read null; sleep 2 # thresholds: {answered: '> 90%'}
-            0 # op write 1 0.5; op read 1 0.5 # thresholds: {throughput: '> 1.9/s'}
-            0 # op write 1 0.7; op read 1 # thresholds: {op-latency.max: {limit: < 20ms, from: 500ms}}
-            1 # op write 1; op read 1 1 fail; op read 1 1 fail; op read 1 # thresholds: {unavailable: < 1900ms}
-            0 # ORIGIN=1767225600000000000; op write 1; op read 1 # ``
-            1 # ORIGIN=1767225600000000000; op write 1; op read 2 # ``
-            3 # ORIGIN=1767225600000000000; op write 1; op read 1 # thresholds: {unavailable: < 1s}
+            fresh read # 0 # `` # op write 1; op read 1 # ``
+            stale read # 1 # linearizable # op write 1; op write 2; op read 1 # ``
+            stale read at a weaker level # 0 # `` # op write 1; op write 2; op read 1 # checks: [sequential]
+            stale read at both levels # 1 # linearizable # op write 1; op write 2; op read 1 # checks: [sequential, linearizable]
+            expected failure # 0 # linearizable # op write 1; op write 2; op read 1 # expect: linearizable
+            missing expected failure # 1 # `` # op write 1; op read 1 # expect: linearizable
+            expectation without a history # 3 # linearizable # true # expect: linearizable
+            unknown write took effect # 0 # `` # op write 0; op write 1 1 info; op read 1 # ``
+            only an unknown write # 3 # linearizable # op write 1 1 info; op read null # ``
+            no write # 3 # linearizable # op read null # ``
+            outage at the end # 3 # works-at-the-end # op write 1; op read 1; for i in 1 2 3 4 5; do op read null 0.5 fail; done # ``
+            outage that ends # 0 # `` # op write 1; for i in 1 2 3 4 5; do op read null 0.5 fail; done; op read 1 # ``
+            no read after the fault # 3 # linearizable # op write 1; op read 1; sleep 2; op write 2 # faults: [{kill: idle, at: 1s}]
+            wall clock: no read after the fault # 3 # linearizable # ORIGIN=1767225600000000000; op write 1; op read 1; sleep 3 # faults: [{kill: idle, at: 1s}]
+            wall clock: read after the fault # 0 # `` # ORIGIN=1767225600000000000; op write 1; sleep 3; op read 1 # faults: [{kill: idle, at: 1s}]
+            only an unknown enqueue # 3 # linearizable # op enqueue 1 1 info; op dequeue null # ``
+            only a failed read after the fault # 3 # linearizable # op write 1; op read 1; sleep 2; op read null 1 fail # faults: [{kill: idle, at: 1s}]
+            successful read after the fault # 0 # `` # op write 1; sleep 2; op read 1; op read null 1 fail # faults: [{kill: idle, at: 1s}]
+            violation before the fault # 1 # linearizable # op write 1; op read 2; sleep 2; op read null 1 fail # faults: [{kill: idle, at: 1s}]
+            wall clock: failed read across the fault # 3 # linearizable # ORIGIN=1767225600000000000; op write 1; op read 1; op read null 3 fail # faults: [{kill: idle, at: 1s}]
+            wall clock: only a write after the fault # 3 # linearizable # ORIGIN=1767225600000000000; op write 1; op read 1; sleep 3; op write 2 # faults: [{kill: idle, at: 1s}]
+            wall clock: read that may precede the fault # 3 # linearizable # ORIGIN=1767225600000000000; op write 1; sleep 3; op read 1; op read null 0.1 fail # faults: [{kill: idle, at: 1s}]
+            only a failed dequeue after the fault # 3 # linearizable # op enqueue 1; op dequeue 1; sleep 2; op enqueue 2; op dequeue null 1 fail # faults: [{kill: idle, at: 1s}]
+            dequeue after the fault # 0 # `` # op enqueue 1; sleep 2; op dequeue 1 # faults: [{kill: idle, at: 1s}]
+            failed write took effect # 1 # linearizable # op write 1 1 fail; op read 1 # ``
+            lock granted twice # 1 # linearizable # op lock null; op lock null # ``
+            nothing succeeded # 3 # linearizable works-at-the-end # op write 1 1 info; op read null 1 fail # ``
+            no file # 3 # history # true # ``
+            empty file # 3 # history # touch /data/ops.jsonl # ``
+            empty array # 3 # history # echo [] > /data/ops.jsonl # ``
+            truncated file # 3 # history # op write 1; op read 1; echo { >> /data/ops.jsonl # ``
+            unknown operation # 3 # history # op juggle 1 # ``
+            no read completed # 3 # linearizable # op write 1; op read null 0.01 fail # ``
+            level that the model lacks # 3 # in-order # op write 1; op read 1 # checks: [in-order]
+            misspelled check # 2 # `` # op write 1 # checks: [linearisabel]
+            test fails # 1 # test history # op write 1; op read 1; false # ``
+            latency limits met # 0 # `` # op write 1 0.3; op read 1 # thresholds: {read-latency.max: < 20ms, write-latency.max: < 310ms}
+            latency limit missed # 1 # op-latency.max # op write 1 0.3; op read 1 # thresholds: {op-latency.max: < 290ms}
+            limit on an absent operation # 3 # cas-latency.max # op write 1; op read 1 # thresholds: {cas-latency.max: < 1s}
+            failure hides the latency # 3 # op-latency.max # op write 1; op read 1 1 fail; op read 1 # thresholds: {op-latency.max: < 2s}
+            operation never ends # 1 # answered # op write 1; op read 1; event invoke read null; sleep 2 # thresholds: {answered: '> 90%'}
+            throughput met # 0 # `` # op write 1 0.5; op read 1 0.5 # thresholds: {throughput: '> 1.9/s'}
+            slow operation before the window # 0 # `` # op write 1 0.7; op read 1 # thresholds: {op-latency.max: {limit: < 20ms, from: 500ms}}
+            outage too long # 1 # unavailable # op write 1; op read 1 1 fail; op read 1 1 fail; op read 1 # thresholds: {unavailable: < 1900ms}
+            wall clock: fresh read # 0 # `` # ORIGIN=1767225600000000000; op write 1; op read 1 # ``
+            wall clock: invented value # 1 # linearizable # ORIGIN=1767225600000000000; op write 1; op read 2 # ``
+            wall clock: outage without a position # 3 # unavailable # ORIGIN=1767225600000000000; op write 1; op read 1 # thresholds: {unavailable: < 1s}
             """)
-    void historyDecidesTheVerdict(int exitCode, String script, String keys) throws Exception {
+    void historyDecidesTheVerdict(String name, int exitCode, String causes, String script, String keys)
+            throws Exception {
         record(exitCode, script, "true", keys);
+
+        assertEquals(causes, exitCode == 2 ? "" : causes(SavedRun.result(directory.resolve("out/own/0x1"))), name);
+    }
+
+    /** Returns the names of the checks and thresholds that did not pass. */
+    private static String causes(RunResult result) {
+        return Stream.concat(
+                        result.checks().stream()
+                                .filter(check -> check.verdict() != Verdict.PASS)
+                                .map(CheckVerdict::name),
+                        result.thresholds().stream()
+                                .filter(limit -> limit.verdict() != Verdict.PASS)
+                                .map(limit -> limit.name()))
+                .collect(Collectors.joining(" "));
     }
 
     @ParameterizedTest
