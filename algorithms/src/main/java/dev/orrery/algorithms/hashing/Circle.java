@@ -100,17 +100,7 @@ final class Circle {
         return place;
     }
 
-    /**
-     * Adds the owners from a hash on to a preference list, until it is full or the circle ends, since an owner may have no
-     * points.
-     */
-    List<Member> walk(long hash, PreferenceList list) {
-        int place = placeAt(hash);
-        for (int steps = 0; steps < size() && list.add(owner(place)); steps++) {
-            place = place + 1 == size() ? 0 : place + 1;
-        }
-        return list.list();
-    }
+    
 
     /** Returns the points in order, for display. */
     List<TableEntry> table(Members members, LongFunction<String> text) {

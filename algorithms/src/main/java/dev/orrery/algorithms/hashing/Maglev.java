@@ -32,10 +32,12 @@ public final class Maglev extends PreferencePlacement implements HashSpace.Sourc
     private static final long SKIP_SEED = 1;
 
     private final int[] entry;
+private final OwnerCycle owners;
 
     private Maglev(Members members, int[] entry) {
         super(members);
         this.entry = entry;
+this.owners = new OwnerCycle(entry.length, place -> entry[place]);
     }
 
     /**
@@ -150,11 +152,7 @@ public final class Maglev extends PreferencePlacement implements HashSpace.Sourc
     /** Returns the owners of the key's entry and the following ones. */
     @Override
     List<Member> walk(long hash, PreferenceList list) {
-        int place = Buckets.spread(hash, entry.length);
-        for (int steps = 0; steps < entry.length && list.add(entry[place]); steps++) {
-            place = place + 1 == entry.length ? 0 : place + 1;
-        }
-        return list.list();
+        return owners.walk(Buckets.spread(hash, entry.length), list);
     }
 
     @Override

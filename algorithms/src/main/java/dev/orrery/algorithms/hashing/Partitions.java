@@ -13,10 +13,12 @@ import java.util.List;
  */
 public final class Partitions extends PreferencePlacement implements HashSpace.Source {
     private final SlotTable table;
+private final OwnerCycle owners;
 
     private Partitions(SlotTable table) {
         super(table.members());
         this.table = table;
+this.owners = new OwnerCycle(table.size(), table::owner);
     }
 
     /**
@@ -42,11 +44,7 @@ public final class Partitions extends PreferencePlacement implements HashSpace.S
 
     @Override
     List<Member> walk(long hash, PreferenceList list) {
-        int partition = Buckets.spread(hash, table.size());
-        while (list.add(table.owner(partition))) {
-            partition = partition + 1 == table.size() ? 0 : partition + 1;
-        }
-        return list.list();
+        return owners.walk(Buckets.spread(hash, table.size()), list);
     }
 
     @Override

@@ -32,7 +32,11 @@ final class PreferenceList {
         this.first = new ArrayList<>(this.count);
     }
 
-    /** Returns how many distinct members the list may need to see. */
+    int memberCount() {
+return members.size();
+}
+
+/** Returns how many distinct members the list may need to see. */
     int maxCandidates() {
         return acrossZones ? members.size() : count;
     }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.placement;
 
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.BalanceAnalysis;
 import dev.orrery.reports.balance.BalanceReport;
@@ -178,7 +179,7 @@ public record BalanceRequest(
         // a change.
         List<String> uncertainties = Stream.concat(
                         origin.uncertainties().stream(), observed == null ? Stream.empty() : chosen.caveats().stream())
-                .filter(reason -> !group.isSimulated(reason))
+                .filter(reason -> !reason.isSimulated()).map(Caveat::text)
                 .distinct()
                 .toList();
         SimulationReport simulation = new SimulationReport(
@@ -196,12 +197,12 @@ public record BalanceRequest(
         traffic.notes().forEach(note -> notes.add(name + ": " + ControlCharacters.escape(note)));
         traffic.warnings().forEach(warning -> warnings.add(name + ": " + ControlCharacters.escape(warning)));
         // A log can confirm only the configuration that wrote it.
-        Set<String> caveats =
+        Set<Caveat> caveats =
                 new LinkedHashSet<>(observed != null || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
         caveats.addAll(chosen.thenCaveats());
-        List<String> doubts = new ArrayList<>(observed == null ? List.of() : observed.doubts());
-        warnings.addAll(doubts);
-        traffic.doubts().forEach(doubt -> doubts.add(ControlCharacters.escape(doubt)));
+        List<String> unmatched = observed == null ? List.of() : observed.doubts();
+warnings.addAll(unmatched);
+List<Caveat> doubts = Stream.concat(unmatched.stream().map(Caveat::new), traffic.doubts().stream().map(doubt -> doubt.reworded(ControlCharacters::escape))).toList();
         return new BalanceReport.Origin(command, notes, warnings, doubts, List.copyOf(caveats));
     }
 }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.placement;
 
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.HashFunction;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
@@ -45,8 +46,8 @@ public final class PlacementChooser {
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> ambiguities = new ArrayList<>();
-    private List<String> caveats = List.of();
-    private List<String> thenCaveats = List.of();
+    private List<Caveat> caveats = List.of();
+    private List<Caveat> thenCaveats = List.of();
     private @Nullable String keyField;
     private boolean assumed;
 
@@ -174,14 +175,14 @@ public final class PlacementChooser {
         return renamed;
     }
 
-    private static List<String> caveats(String origin, NodeGroup group, Choice choice) {
+    private static List<Caveat> caveats(String origin, NodeGroup group, Choice choice) {
         if (choice.algorithm() != group.product()) {
             return List.of();
         }
         // With --algorithm, hashing replaces a policy such as least_conn, but an unknown setting may still apply.
-        Stream<String> unknown = Stream.ofNullable(group.unmodelled()).map(reason -> group.title() + " uses " + reason);
+        Stream<Caveat> unknown = Stream.ofNullable(group.unmodelled()).map(reason -> new Caveat(group.title() + " uses " + reason));
         return Stream.concat(group.caveats().stream(), unknown)
-                .map(caveat -> ControlCharacters.escape(origin + ": " + caveat))
+                .map(caveat -> caveat.reworded(text -> ControlCharacters.escape(origin + ": " + text)))
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.reports.document.JsonText;
 import dev.orrery.reports.figure.Figure;
@@ -34,9 +35,9 @@ public final class BalanceReport {
      * @param caveats the unmodelled settings and failed nodes with which a threshold can fail, but cannot pass
      */
     public record Origin(
-            String command, List<String> notes, List<String> warnings, List<String> doubts, List<String> caveats) {
+            String command, List<String> notes, List<String> warnings, List<Caveat> doubts, List<Caveat> caveats) {
         /** Returns all reasons why no threshold can pass. */
-        public List<String> uncertainties() {
+        public List<Caveat> uncertainties() {
             return Stream.concat(doubts.stream(), caveats.stream()).toList();
         }
 
@@ -156,8 +157,7 @@ public final class BalanceReport {
 
     /** Returns the reason for an inconclusive verdict. */
     public String uncertainty() {
-        return origin.uncertainties().stream()
-                .findFirst()
+        return origin.uncertainties().stream().map(Caveat::text).findFirst()
                 .orElse("a result is too close to its limit to decide with generated keys: add --keys");
     }
 
@@ -222,7 +222,7 @@ public final class BalanceReport {
         json.put("recommendation", recommendation);
         json.put("thresholds", thresholds().json());
         json.put("passed", verdict() == Verdict.PASS);
-        json.put("doubts", origin.uncertainties());
+        json.put("doubts", origin.uncertainties().stream().map(Caveat::text).toList());
         json.put("observed", observed == null ? null : observed.sheet().json());
         json.put("simulation", simulation == null ? null : simulation.json());
         json.put("assumptions", assumptions());

@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
@@ -42,8 +43,8 @@ public record ChosenPlacement(
         @Nullable Placement then,
         List<String> notes,
         List<String> warnings,
-        List<String> caveats,
-        List<String> thenCaveats,
+        List<Caveat> caveats,
+        List<Caveat> thenCaveats,
         @Nullable String keyField,
         UnaryOperator<byte[]> hashedPart,
         boolean assumed,

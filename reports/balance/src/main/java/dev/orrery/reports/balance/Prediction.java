@@ -1,5 +1,7 @@
 package dev.orrery.reports.balance;
 
+import java.util.function.ToLongFunction;
+import java.util.Locale;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
@@ -52,24 +54,39 @@ record Prediction(String condition, String policy, List<Run> runs) {
 
     /** Returns the lowest and highest value of a quantile, in nanoseconds. */
     LongSummaryStatistics range(double rank) {
-        return runs.stream().mapToLong(run -> run.latency.quantile(rank)).summaryStatistics();
+        return range(latency -> latency.quantile(rank));
+}
+
+LongSummaryStatistics range(ToLongFunction<LatencyDistribution> statistic) {
+return runs.stream().map(Run::latency).mapToLong(statistic).summaryStatistics();
     }
 
-    /** Returns whether a server is overloaded in all runs, in some runs or in none. */
-    String overload() {
-        return runs.stream().allMatch(Run::isOverloaded)
-                ? "yes"
-                : runs.stream().anyMatch(Run::isOverloaded) ? "possible" : "no";
-    }
+    /** Whether a server is overloaded in all runs, in some runs or in none. */
+enum Overload {
+YES, POSSIBLE, NO;
 
-    /** Formats a quantile, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
+@Override
+public String toString() {
+return name().toLowerCase(Locale.ROOT);
+}
+}
+
+Overload overload() {
+return runs.stream().allMatch(Run::isOverloaded) ? Overload.YES : runs.stream().anyMatch(Run::isOverloaded) ? Overload.POSSIBLE : Overload.NO;
+}
+
     String text(double rank) {
-        long likely = likely().latency.quantile(rank);
-        LongSummaryStatistics range = range(rank);
+return text(latency -> latency.quantile(rank));
+}
+
+/** Formats a statistic, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
+String text(ToLongFunction<LatencyDistribution> statistic) {
+long likely = statistic.applyAsLong(likely().latency);
+LongSummaryStatistics range = range(statistic);
         return switch (overload()) {
-            case "yes" -> "overloaded";
-            case "possible" -> Durations.brief(range.getMin()) + " to overloaded";
-            default ->
+            case YES -> "overloaded";
+            case POSSIBLE -> Durations.brief(range.getMin()) + " to overloaded";
+            case NO ->
                 range.getMax() <= TOLERANCE * range.getMin()
                         ? Durations.brief(likely)
                         : Durations.brief(range.getMin()) + " to " + Durations.brief(range.getMax());

@@ -1,5 +1,7 @@
 package dev.orrery.reports.balance;
 
+import static dev.orrery.reports.text.Format.percent;
+import dev.orrery.reports.balance.Prediction.Overload;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.reports.balance.ProxyScenario.Machine;
 import dev.orrery.reports.balance.Sheet.Kind;
@@ -90,8 +92,7 @@ public final class SimulationReport {
                         ? List.of(
                                 "If it dies, " + outcome(PolicyComparison.DEAD),
                                 "If it answers " + ProxyScenario.ERROR_PERCENT + "% of its requests with 503, "
-                                        + failures(comparison.of(PolicyComparison.FAILING, baseline.policy()))
-                                        + " of all requests fail.",
+                                        + "the error rate is " + percent(errorRate(comparison.of(PolicyComparison.FAILING, baseline.policy()))) + " from then on.",
                                 advice())
                         : broken.values());
         return lines;
@@ -124,8 +125,7 @@ public final class SimulationReport {
                         .map(own -> "Use " + best + ". " + gain(own, comparison.of(own.condition(), best)))
                         .orElse("Keep " + best + ": it is best or nearly best with working, slow and dead servers.")
                 + (attractsErrors
-                        ? " However, it sends more requests to a failing server, so that " + failures(failing)
-                                + " fail."
+                        ? " However, it sends more requests to a failing server, so that the error rate is " + percent(errorRate(failing)) + "."
                         : "")
                 + (needsZone ? " With several nginx workers, the upstream needs a 'zone'." : "");
     }
@@ -139,12 +139,11 @@ public final class SimulationReport {
                 .findFirst();
     }
 
-    private static String gain(Prediction own, Prediction better) {
+    private String gain(Prediction own, Prediction better) {
         return "In the row '" + own.condition() + "', "
                 + (own.failsNoMoreThan(better)
                         ? "p99 is then " + better.text(0.99) + " instead of " + own.text(0.99)
-                        : "it has " + Format.count(better.likely().errors(), "error") + " instead of "
-                                + Format.count(own.likely().errors()))
+                        : "the error rate is then " + percent(errorRate(better)) + " instead of " + percent(errorRate(own)))
                 + ".";
     }
 
@@ -174,7 +173,7 @@ public final class SimulationReport {
     }
 
     private String text(Prediction result, double rank) {
-        return movesKeys(result) && !result.overload().equals("yes")
+        return movesKeys(result) && result.overload() != Overload.YES
                 ? ">=" + Durations.brief(result.range(rank).getMin())
                 : result.text(rank);
     }
@@ -215,24 +214,23 @@ public final class SimulationReport {
                 : null;
     }
 
-    /** Returns the percentage of the requests that fail under a condition. */
-    private String failures(Prediction result) {
+    /** Returns the fraction of the requests that fail while a condition holds. */
+private double errorRate(Prediction result) {
         long errors = result.likely().errors();
         // The requests before a failure have their share of the baseline's errors.
-        double before = result.condition().equals(PolicyComparison.SLOW) ? 0 : ProxyScenario.BEFORE_FAILURE;
+        double before = List.of(PolicyComparison.DEAD, PolicyComparison.FAILING).contains(result.condition()) ? ProxyScenario.BEFORE_FAILURE : 0;
         long usual = comparison
                 .of(PolicyComparison.BASELINE, result.policy())
                 .likely()
                 .errors();
-        return Format.percent(
-                Math.min(1, (errors - before * Math.min(errors, usual)) / (1 - before) / comparison.entries.size()));
+        return Math.min(1, (errors - before * Math.min(errors, usual)) / (1 - before) / comparison.entries.size());
     }
 
     private String outcome(String condition) {
         Prediction result = comparison.under(condition).get(0);
-        String failures = result.likely().errors() == 0 ? "" : failures(result) + " of all requests fail, and ";
+        String failures = result.likely().errors() == 0 ? "" : "the error rate is " + percent(errorRate(result)) + ", and ";
         String lowest = "p99 is at least " + Durations.brief(result.range(0.99).getMin());
-        if (result.overload().equals("yes")) {
+        if (result.overload() == Overload.YES) {
             return failures + "a server is overloaded, so its queue keeps growing.";
         }
         if (!pool.knowsCapacity()) {
@@ -240,7 +238,7 @@ public final class SimulationReport {
                     + Format.count(workersNeeded(result), "worker") + " to avoid overload.";
         }
         return failures
-                + (result.overload().equals("no")
+                + (result.overload() == Overload.NO
                         ? "p99 is " + result.text(0.99) + "."
                         : lowest + ", and a server may be overloaded.");
     }
@@ -363,7 +361,8 @@ public final class SimulationReport {
                 .text("p99", row -> text(row, 0.99))
                 .raw("p50Nanos", row -> row.likely().latency().median())
                 .raw("p99Nanos", row -> row.likely().p99())
-                .column("errors", "errors", Kind.COUNT, row -> row.likely().errors())
+                .raw("errors", row -> row.likely().errors())
+.column("errorRate", "error rate", Kind.FRACTION, this::errorRate)
                 .column(
                         "hitRate",
                         "cache hits",
@@ -380,7 +379,7 @@ public final class SimulationReport {
                 .raw("p99LowNanos", row -> row.range(0.99).getMin())
                 .raw("p99HighNanos", row -> row.range(0.99).getMax())
                 .raw("lowerBound", row -> !pool.knowsCapacity() || movesKeys(row))
-                .raw("overload", Prediction::overload)
+                .raw("overload", row -> row.overload().toString())
                 .raw("workersNeeded", SimulationReport::workersNeeded)
                 .raw("withheld", this::isWithheld);
     }
@@ -415,7 +414,7 @@ public final class SimulationReport {
                                 ? "No prediction: p99 of a rejected model,"
                                 : pool.knowsCapacity() ? "Predicted p99" : "Lower bound of p99")
                         + " by policy"
-                        + (claims.stream().anyMatch(each -> each.overload().equals("yes"))
+                        + (claims.stream().anyMatch(each -> each.overload() == Overload.YES)
                                 ? " (in an overload, it keeps growing)"
                                 : ""),
                 isWide ? Axis.logarithmic("p99 (ms, logarithmic)") : Axis.linear("p99 (ms)"),

@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Sample;
@@ -49,8 +50,7 @@ public final class TrafficReader {
             KeyCounts keys,
             List<String> notes,
             List<String> warnings,
-            List<String> doubts,
-            double malformedFraction,
+            List<Caveat> doubts, double malformedFraction,
             boolean confirmsPlacement,
             Map<String, Long> served,
             boolean hasPrivateKeys) {}
@@ -116,12 +116,13 @@ public final class TrafficReader {
         }
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
-        doubts.addAll(filter.doubts());
+        List<Caveat> all = new ArrayList<>(doubts.stream().map(Caveat::new).toList());
+all.addAll(filter.doubts());
         // The last line of a live log may be incomplete.
         long tolerated = Math.max(1, keys.requests() / BackendFilter.REQUESTS_PER_STRAY);
         long malformed = openedLog == null ? 0 : openedLog.malformed();
         if (malformed > tolerated) {
-            doubts.add("the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format");
+            all.add(new Caveat("the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format"));
         }
         if (keyless > 0) {
             warnings.add("the simulation includes " + Format.count(keyless, "request")
@@ -131,9 +132,7 @@ public final class TrafficReader {
         return new Traffic(
                 keys,
                 notes,
-                warnings,
-                doubts,
-                openedLog == null ? 0 : openedLog.malformedFraction(),
+                warnings, all, openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
                 filter.served,
                 PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find());

@@ -139,13 +139,12 @@ final class HaproxyConfig {
         }
         rules.finish(balance, group);
         if (balanceFactor != null && !balanceFactor.word(1).equals("0") && group.settings != null) {
-            boolean applies = group.settings.method().equals(BalancerSettings.CONSISTENT);
-            List<String> warnings = applies ? group.warnings : group.ineffective;
-            warnings.add("'hash-balance-factor' on line " + balanceFactor.number()
-                    + (applies
-                            ? " is not modelled in the placement of keys; only balance --simulate shows its effect"
-                            : " has no effect without 'hash-type consistent'"));
-            group.simulates(warnings.get(warnings.size() - 1));
+            String setting = "'hash-balance-factor' on line " + balanceFactor.number();
+if (group.settings.method().equals(BalancerSettings.CONSISTENT)) {
+group.caveats.add(new Caveat(setting + " is not modelled in the placement of keys; only balance --simulate shows its effect", true));
+} else {
+group.ineffective.add(setting + " has no effect without 'hash-type consistent'");
+}
         }
         group.ignored(disabled, "disabled server");
         return group;
@@ -165,8 +164,8 @@ final class HaproxyConfig {
                 throw line.error("conditional blocks are not evaluated: keep only the lines that apply");
             default -> {
                 if (OVERRIDING.matcher(line.text()).matches()) {
-                    group.warnings.add("'" + words.get(0) + "' on line " + line.number()
-                            + " is not modelled; it can send requests to different servers than shown here");
+                    group.caveats.add(new Caveat("'" + words.get(0) + "' on line " + line.number()
+                            + " is not modelled; it can send requests to different servers than shown here"));
                 }
             }
         }
@@ -180,8 +179,8 @@ final class HaproxyConfig {
         for (int number = first; number <= last; number++) {
             server(line, line.word(1) + number, 4);
         }
-        group.warnings.add("all servers of the template on line " + line.number()
-                + " are assumed to be up; HAProxy uses only the servers that have an address");
+        group.caveats.add(new Caveat("all servers of the template on line " + line.number()
+                + " are assumed to be up; HAProxy uses only the servers that have an address"));
     }
 
     private void server(Line line, String name, int firstOption) {

@@ -1,5 +1,6 @@
 package dev.orrery.reports.nodes;
 
+import dev.orrery.sim.time.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,6 @@ record NginxRoutes(NginxTree root) {
         }
         List<Map<String, String>> settings = passes.stream()
                 .map(pass -> options(pass, group.rules))
-                .distinct()
                 .toList();
         ProxyRules rules = group.rules;
         settings.stream().findFirst().ifPresent(first -> {
@@ -76,7 +76,9 @@ record NginxRoutes(NginxTree root) {
                     .filter(line -> !line.word(1).equals("1"))
                     .ifPresent(line -> rules.omit(line, "worker_processes"));
         }
-        if (settings.size() > 1) {
+        Optional<NginxTree> different = passes.stream().filter(pass -> !effectiveOptions(pass, rules).equals(effectiveOptions(passes.get(0), rules))).findFirst();
+if (different.isPresent()) {
+rules.omitLocation(different.get().line);
             group.assumptions.add("the timeout and retries of line "
                     + passes.get(0).line.number() + " apply to all requests, although other locations differ");
         }
@@ -101,7 +103,16 @@ record NginxRoutes(NginxTree root) {
         }
     }
 
-    private static Map<String, String> options(NginxTree pass, ProxyRules rules) {
+    /** Returns the options in a form that is equal for locations that behave equally. */
+private static Map<String, String> effectiveOptions(NginxTree pass, ProxyRules rules) {
+Map<String, String> options = options(pass, rules);
+options.putIfAbsent("timeout", "60s");
+options.replaceAll((name, value) -> name.endsWith("timeout") ? String.valueOf(Durations.parse(value)) : value);
+inherited(pass, "next_upstream").filter(line -> line.words().contains("non_idempotent")).ifPresent(line -> options.put("non-idempotent", "0"));
+return options;
+}
+
+private static Map<String, String> options(NginxTree pass, ProxyRules rules) {
         pass.outwards()
                 .flatMap(block -> block.children.stream())
                 .filter(each ->

@@ -42,12 +42,12 @@ public final class NodeGroup {
 
     // The reader of the format fills in these fields.
     final List<String> remarks = new ArrayList<>();
-    final List<String> warnings = new ArrayList<>();
+    final List<Caveat> caveats = new ArrayList<>();
     final List<String> ambiguities = new ArrayList<>();
     final Set<String> assumptions = new LinkedHashSet<>();
     final List<String> ineffective = new ArrayList<>();
 
-    private final List<String> simulated = new ArrayList<>();
+    
     final List<String> failedMasters = new ArrayList<>();
     final ProxyRules rules = new ProxyRules();
     final CapturedHeaders captures = new CapturedHeaders();
@@ -149,9 +149,9 @@ public final class NodeGroup {
 
     /** Warns about a directive that changes a request before it is hashed. */
     void changesKey(Line line, String directive) {
-        warnings.add("'" + directive + "' on line " + line.number()
+        caveats.add(new Caveat("'" + directive + "' on line " + line.number()
                 + " can change the key before it is hashed, so the real servers may get different requests than shown."
-                + " For exact results, use a list of the rewritten keys and a copy of the file without that line");
+                + " For exact results, use a list of the rewritten keys and a copy of the file without that line"));
     }
 
     boolean isEmpty() {
@@ -265,7 +265,7 @@ public final class NodeGroup {
 
     /** Returns the {@link #caveats} and the settings that have no effect. */
     public List<String> warnings() {
-        return Stream.concat(warnings.stream(), ineffective.stream()).toList();
+        return Stream.concat(caveats.stream().map(Caveat::text), ineffective.stream()).toList();
     }
 
     /** Returns the Redis masters that are marked as failing but own slots. */
@@ -274,19 +274,9 @@ public final class NodeGroup {
     }
 
     /** Returns the reasons why the real product may place keys differently. */
-    public List<String> caveats() {
-        return List.copyOf(warnings);
-    }
-
-    /** Records that a reason to doubt the placement of keys does not apply to a simulation, which models it. */
-    public void simulates(String caveat) {
-        simulated.add(caveat);
-    }
-
-    /** Returns whether {@link #simulates} recorded a caveat, which may start with the name of its file. */
-    public boolean isSimulated(String caveat) {
-        return simulated.stream().anyMatch(caveat::endsWith);
-    }
+    public List<Caveat> caveats() {
+return List.copyOf(caveats);
+}
 
     /** Returns what is taken for granted because the source does not say. */
     public List<String> assumptions() {
