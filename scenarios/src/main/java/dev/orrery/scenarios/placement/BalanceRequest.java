@@ -1,5 +1,8 @@
 package dev.orrery.scenarios.placement;
 
+import dev.orrery.reports.balance.HitRates;
+import dev.orrery.reports.balance.KeyTrace;
+import dev.orrery.reports.balance.CacheSize;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.BalanceAnalysis;
@@ -45,12 +48,13 @@ import org.jspecify.annotations.Nullable;
  * A request for a load-balance report. Invalid input causes an {@link IllegalArgumentException}.
  *
  * @param simulated the simulation to run; null for none
+ * @param cache the size of each node's cache; null to omit the hit rate
  */
 public record BalanceRequest(
         ChosenPlacement chosen,
         Replication replication,
         List<Threshold> limits,
-        @Nullable SimulationInput simulated) {
+        @Nullable SimulationInput simulated, @Nullable CacheSize cache) {
     /** Smaller inputs are done before a progress bar would help. */
     private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
 
@@ -59,12 +63,19 @@ public record BalanceRequest(
     private static final int MAX_GENERATED = 1_000_000;
 
     private static final int MAX_MALFORMED_PERCENT = 10;
-    private static final String LOG_ADVICE = "use a log that names its servers ($upstream_addr), or add --simulate";
+    
 
     /** Rejects what cannot be reported, before any key is read. */
     public BalanceRequest {
         checkSize(chosen.placement());
         checkSize(chosen.then());
+if (cache != null && replication.count() > 1) {
+throw new IllegalArgumentException("--cache-size keeps each key on one node, so it does not work with --replicas");
+}
+if (chosen.then() != null && !chosen.hashesThroughout() && cache == null && simulated == null) {
+throw new IllegalArgumentException("a policy that does not hash gives a key no server, so no keys move. To see how the change affects"
++ " the hit rate, add --cache-size. To see the load, give each file with --nodes");
+}
     }
 
     private static void checkSize(@Nullable Placement placement) {
@@ -85,7 +96,7 @@ public record BalanceRequest(
         ReplayWindow window = simulated == null ? null : simulated.window();
         Path path = keys.path();
         for (boolean anyBackend = false; ; anyBackend = true) {
-            TrafficReader reader = new TrafficReader(chosen, fields, log, anyBackend, window);
+            TrafficReader reader = new TrafficReader(chosen, fields, log, anyBackend, window, cache == null ? null : new KeyTrace());
             try (InputStream file = keys.open()) {
                 long size = path == null ? 0 : Files.size(path);
                 return reader.read(watcher.apply(file, size));
@@ -127,7 +138,7 @@ public record BalanceRequest(
         try {
             byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
             KeyCounts keys = KeyCounts.read(KeyReader.wholeLines(new ByteArrayInputStream(bytes), ""));
-            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false);
+            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false, null);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -155,16 +166,11 @@ public record BalanceRequest(
         ObservedLoad observed = ObservedLoad.of(chosen, traffic.served());
         List<String> warnings = new ArrayList<>(chosen.warnings());
         NodeGroup group = chosen.group();
-        if (chosen.assumed() && observed == null && simulated == null) {
-            String advice = ". To see the real load, " + (traffic.served().isEmpty() ? LOG_ADVICE : "omit --then");
-            if (group.unsupported() != null) {
-                throw new IllegalArgumentException(group.otherBalancing() + advice
-                        + ". To see what hashing would do, add --algorithm " + group.product());
-            }
-            warnings.add(group.otherBalancing() + ". The result shows what " + chosen.description()
-                    + " would do instead" + advice);
-        }
-        Placement then = chosen.then();
+        if (chosen.assumed() && observed == null && simulated == null && cache == null) {
+throw new IllegalArgumentException(group.otherBalancing() + ". To see the real load, use a log that names its servers ($upstream_addr), or add"
++ " --simulate. For the hit rate, add --cache-size. To see what hashing would do, add --algorithm " + group.product());
+}
+Placement then = chosen.then();
         if (then != null && then.members().size() < replication.count()) {
             warnings.add("--then has fewer nodes than --replicas, so every key loses a replica");
         }
@@ -172,8 +178,10 @@ public record BalanceRequest(
         BalanceAnalysis analysis = new BalanceAnalysis(
                 chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
         BalanceReport.Origin origin = origin(name, command, traffic, warnings, observed);
-        if (simulated == null) {
-            return new BalanceReport(analysis, limits, origin, null, observed);
+        KeyTrace trace = traffic.trace();
+HitRates hitRates = cache == null || trace == null ? null : new HitRates(analysis, trace, cache);
+if (simulated == null) {
+return new BalanceReport(analysis, limits, origin, null, observed, hitRates);
         }
         // The logged load shows where the requests went, but not where a setting such as a cookie would send them after
         // a change.
@@ -183,8 +191,8 @@ public record BalanceRequest(
                 .distinct()
                 .toList();
         SimulationReport simulation = new SimulationReport(
-                new PolicyComparison(chosen, simulated, activities.apply("simulating")), uncertainties);
-        return new BalanceReport(analysis, limits, origin.warning(simulation.warnings()), simulation, observed);
+                new PolicyComparison(chosen, simulated, activities.apply("simulating")), uncertainties, cache == null);
+        return new BalanceReport(analysis, limits, origin.warning(simulation.warnings()), simulation, observed, hitRates);
     }
 
     private BalanceReport.Origin origin(
@@ -198,7 +206,7 @@ public record BalanceRequest(
         traffic.warnings().forEach(warning -> warnings.add(name + ": " + ControlCharacters.escape(warning)));
         // A log can confirm only the configuration that wrote it.
         Set<Caveat> caveats =
-                new LinkedHashSet<>(observed != null || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
+                new LinkedHashSet<>((observed != null && cache == null) || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
         caveats.addAll(chosen.thenCaveats());
         List<String> unmatched = observed == null ? List.of() : observed.doubts();
 warnings.addAll(unmatched);

@@ -50,6 +50,7 @@ public final class PlacementChooser {
     private List<Caveat> thenCaveats = List.of();
     private @Nullable String keyField;
     private boolean assumed;
+private @Nullable String thenPolicy;
 
     /** The placement of one group of nodes. It has settings if the algorithm is a configurable load balancer. */
     private record Choice(
@@ -138,6 +139,7 @@ public final class PlacementChooser {
         if (same && algorithm != group.product()) {
             report(origin, group, first, false);
             thenCaveats = caveats;
+thenPolicy = assumed ? firstGroup.policy() : null;
             if (algorithm == Algorithm.KAFKA
                     && group.members().size() < firstGroup.members().size()) {
                 warnings.add(origin + ": Kafka cannot remove partitions, so this change needs a new topic");
@@ -147,14 +149,17 @@ public final class PlacementChooser {
         Choice next = choose(group, algorithm, same ? first.settings() : null);
         thenCaveats = caveats(origin, group, next);
         report(origin, group, next, !next.description().equals(first.description()));
-        if (requested == null && group.otherBalancing() != null && !assumed) {
+        thenPolicy = requested == null && group.otherBalancing() != null ? ControlCharacters.escape(group.policy()) : null;
+if (thenPolicy != null && !assumed && !isReport) {
             ambiguities.add(
                     origin + ": " + group.title() + " no longer hashes, so keys do not stay on one server. To see"
                             + " what hashing would do with its servers, add --algorithm " + algorithm);
         }
         String before = first.keyField();
         String after = next.keyField();
-        if (before != null && after != null && !before.equals(after)) {
+        if (before == null && assumed) {
+keyField = after;
+} else if (before != null && after != null && !before.equals(after)) {
             if (List.of("url", "target").containsAll(List.of(before, after))) {
                 // The URL is a part of the target, and each placement extracts what it hashes.
                 keyField = "target";
@@ -193,7 +198,7 @@ public final class PlacementChooser {
                 first.description(),
                 settings,
                 first.placement(),
-                then,
+                then, thenPolicy,
                 notes.stream().map(ControlCharacters::escape).toList(),
                 Stream.concat(ambiguities.stream(), warnings.stream())
                         .map(ControlCharacters::escape)

@@ -28,7 +28,7 @@ public final class BalanceAnalysis {
     static final int MAX_FAILURES = 32;
 
     /**
-     * A change or a failure, with its effect. Only a change has {@code loads} and {@code replicas}, because counting replicas takes time.
+     * A change or a failure, with its effect. A failure has no {@code replicas}, because tracing them takes time.
      *
      * @param placement the placement after a change
      * @param replicas the movement of all replicas; the movement of the owners if each key has one node
@@ -51,7 +51,13 @@ public final class BalanceAnalysis {
 
     final Skew skew;
 
-    /** The same for the number of keys on each node. */
+    /** The same for the whole keys. */
+final Skew wholeSkew;
+
+/** The nodes of the keys if all of each key is hashed; null unless there are groups. */
+final SettingSearch.@Nullable Change ungrouped;
+
+/** The same for the number of keys on each node. */
     final Skew idealKeys;
 
     final List<WhatIf> changes = new ArrayList<>();
@@ -89,18 +95,26 @@ public final class BalanceAnalysis {
         loads = current.loads();
         groups = keys.groupedBy(input.hashedPart());
         skew = Skew.of(groups, current.nodes());
-        idealKeys = groups.size() == keys.requests() ? skew : Skew.ofKeys(groups.size(), current.nodes());
-        tryChanges();
-        tryFailures(rank ? (done, total) -> progress.report(done, 4 * total) : progress);
-        ranking = rank
+        ungrouped = hasGroups() && !isKeyless && !input.assumed() ? SettingSearch.wholeKeys(input, current) : null;
+wholeSkew = ungrouped == null ? skew : Skew.of(keys, current.nodes());
+idealKeys = groups.size() == keys.requests() ? skew : Skew.ofKeys(groups.size(), current.nodes());
+        if (input.hashesThroughout()) {
+tryChanges();
+}
+tryFailures(rank ? (done, total) -> progress.report(done, 4 * total) : progress);
+        ranking = rank && !input.assumed()
                 ? Ranking.of(current, input, idealKeys, (done, total) -> progress.report(total + 3 * done, 4 * total))
                 : null;
     }
 
-    /** Returns the name of the load that the headline is about. With replicas, it is the most uneven load. */
-    String mainLoad(Map<String, Load> some) {
-        return Goals.value(some, Threshold.REPLICAS) > Goals.value(some, demand()) ? Threshold.REPLICAS : demand();
-    }
+    /** Returns the name of the load that the headline, the changes and the failures are about. */
+String mainLoad() {
+return current.hasReplicas() ? Threshold.REPLICAS : demand();
+}
+
+Load mainLoad(WhatIf after) {
+return after.loads().getOrDefault(mainLoad(), after.movement().after().requests());
+}
 
     /** Returns the name of the load that reaches the owners of the keys. */
     String demand() {
@@ -158,12 +172,16 @@ public final class BalanceAnalysis {
         return new WhatIf(name, next.placement(), owners, replicas, next.loads());
     }
 
-    private WhatIf failure(String name, List<String> nodes) {
-        Assignment next = input.rules().failover(name) == ProxyRules.Failover.REDISPATCHED
-                ? current.afterRedispatch(name)
-                : current.afterFailure(input.placement().failing(nodes));
-        Movement owners = Movement.ofOwners(current, next);
-        return new WhatIf(name, input.placement(), owners, owners, Map.of());
+    Assignment afterFailure(String name, List<String> nodes) {
+return input.rules().failover(name) == ProxyRules.Failover.REDISPATCHED
+? current.afterRedispatch(name)
+: current.afterFailure(input.placement().failing(nodes));
+}
+
+private WhatIf failure(String name, List<String> nodes) {
+Assignment next = afterFailure(name, nodes);
+Movement owners = Movement.ofOwners(current, next);
+return new WhatIf(name, input.placement(), owners, owners, next.loads());
     }
 
     private void tryFailures(Progress progress) {
@@ -175,8 +193,8 @@ public final class BalanceAnalysis {
                 .map(nodes::get)
                 .toList();
         busiestFirst.stream().map(Member::name).filter(this::losesRequests).forEach(unprotected::add);
-        if (nodes.size() == 1) {
-            return;
+        if (nodes.size() == 1 || input.assumed()) {
+return;
         }
         List<Map.Entry<String, List<String>>> groups = new ArrayList<>();
         busiestFirst.stream()
@@ -200,7 +218,7 @@ public final class BalanceAnalysis {
             untriedFailures.add("only the " + MAX_FAILURES + " nodes with the most " + demand() + " were tried"
                     + (zones.size() > MAX_FAILURES ? ", and the first " + MAX_FAILURES + " zones" : ""));
         }
-        failures.sort(Comparator.comparingDouble(failure -> -peak(failure.movement())));
+        failures.sort(Comparator.comparingDouble(failure -> -peak(failure)));
     }
 
     private boolean losesRequests(String node) {
@@ -218,11 +236,14 @@ public final class BalanceAnalysis {
     }
 
     /** Returns the highest load after a failure, relative to the fair share that the node had before it. */
-    double peak(Movement failure) {
-        return failure.after().requests().maxOverMean()
-                * current.nodes().weight()
-                / failure.after().nodes().weight();
-    }
+    double peak(WhatIf failure) {
+return mainLoad(failure).maxOverMean() * growth(failure);
+}
+
+/** Returns the factor by which a failure raises the fair share of the remaining nodes. */
+double growth(WhatIf failure) {
+return current.nodes().weight() / failure.movement().after().nodes().weight() * mainLoad(failure).total() / load(mainLoad()).total();
+}
 
     private static void attempt(Supplier<WhatIf> whatIf, List<WhatIf> results, List<String> reasons) {
         try {

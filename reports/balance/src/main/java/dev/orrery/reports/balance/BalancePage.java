@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import org.jspecify.annotations.Nullable;
 import static dev.orrery.reports.text.Format.percent;
 import static dev.orrery.reports.text.Format.times;
 
@@ -25,8 +26,10 @@ final class BalancePage {
     private final BalancePlots plots;
 
     private final List<Plot> ofRing;
+private final @Nullable Plot ofHits;
 
-    BalancePage(BalanceReport report, BalanceAnalysis analysis, List<Plot> ofRing) {
+    BalancePage(BalanceReport report, BalanceAnalysis analysis, List<Plot> ofRing, @Nullable Plot ofHits) {
+this.ofHits = ofHits;
         this.ofRing = ofRing;
         this.report = report;
         this.analysis = analysis;
@@ -45,13 +48,24 @@ final class BalancePage {
             page.verdict(report.verdict(), checked + report.qualifier());
             report.verdicts().forEach(verdict -> page.check(report.verdict(verdict), verdict.text()));
         }
-        if (simulation != null) {
-            simulation(simulation);
-        }
-        if (simulation == null && report.observed != null) {
-            observed(report.observed);
-        } else if (simulation == null || !analysis.input.assumed()) {
-            summary();
+        List<String> headlines = report.headlines();
+page.headline(headlines.get(0));
+if (headlines.size() > 1) {
+page.paragraph(String.join(" ", headlines.subList(1, headlines.size())));
+}
+if (simulation == null) {
+recommendation();
+}
+if (ofHits != null) {
+hitRates(ofHits);
+}
+if (simulation != null) {
+simulation(simulation);
+}
+if (simulation == null && report.observed != null) {
+observed(report.observed);
+} else if (report.placesKeys()) {
+summary();
             load();
             ring();
             hotKeys();
@@ -68,9 +82,24 @@ final class BalancePage {
         return page.html();
     }
 
-    private void observed(ObservedLoad observed) {
-        page.headline(report.headline());
-        page.paragraph(report.recommendation());
+    private void recommendation() {
+page.markup().open("p").element("strong", "Recommendation: ").text(report.recommendation()).close();
+}
+
+private void hitRates(Plot plot) {
+page.lead("hit-rate", "Hit rate");
+page.chart(plot);
+report.hitRates().forEach(page::table);
+page.note("The origin load is the number of misses, divided by the present number. 'Directly after' is the moment before any cache has refilled.");
+page.note("In this replay, " + String.join("; ", report.cacheModel()) + ".");
+}
+
+private void observed(ObservedLoad observed) {
+if (ofHits != null) {
+page.section("logged", "Logged load");
+page.table(observed.sheet().table(Integer.MAX_VALUE));
+return;
+}
         page.tile(
                 "requests, max/mean",
                 times(observed.load().maxOverMean()),
@@ -81,9 +110,7 @@ final class BalancePage {
     }
 
     private void simulation(SimulationReport simulation) {
-        List<String> headlines = simulation.headlines();
-        page.headline(headlines.get(0));
-        page.paragraph(String.join(" ", headlines.subList(1, headlines.size())));
+        
         simulation.keyNumbers().forEach((name, value) -> page.tile(name, value, "with your policy"));
         page.lead("simulation", "Predictions");
         page.table(simulation.table());
@@ -103,19 +130,15 @@ final class BalancePage {
     }
 
     private void summary() {
-        if (report.simulation() == null) {
-            page.headline(report.headline());
-        } else {
-            page.section("summary", "Balance");
-            page.paragraph(report.headline());
-        }
-        Markup markup = page.markup();
+        if (report.simulation() != null || ofHits != null) {
+page.section("summary", "Balance");
+page.paragraph(findings.balance(!report.origin().uncertainties().isEmpty()));
+}
+if (report.simulation() != null) {
+recommendation();
+}
         findings.otherImbalances().forEach(page::paragraph);
         findings.method().ifPresent(method -> page.note("Computed with " + method + "."));
-        markup.open("p")
-                .element("strong", "Recommendation: ")
-                .text(report.recommendation())
-                .close();
         analysis.loads.forEach((name, load) -> page.tile(
                 name + ", max/mean",
                 times(load.maxOverMean()),
@@ -130,7 +153,7 @@ final class BalancePage {
                 .findFirst()
                 .ifPresent(worst -> page.tile(
                         "peak load in a failure",
-                        times(analysis.peak(worst.movement())),
+                        times(analysis.peak(worst)),
                         "if " + worst.name() + " fails"));
     }
 
@@ -153,8 +176,7 @@ final class BalancePage {
     }
 
     private void hotKeys() {
-        if (analysis.input.assumed() || analysis.isKeyless) {
-            // The placement of these keys was not requested.
+        if (analysis.isKeyless) {
             return;
         }
         page.section("hot-keys", "Hot keys");
@@ -167,6 +189,9 @@ final class BalancePage {
     }
 
     private void changes() {
+if (!analysis.input.hashesThroughout()) {
+return;
+}
         page.section("changes", "Node changes");
         page.note(
                 "A moved key means a cache miss or data to copy. A placement that gives a node less than its fair share can"

@@ -74,14 +74,14 @@ record BalancePlots(BalanceAnalysis analysis) {
     Optional<Plot> failure() {
         return analysis.failures.stream().findFirst().map(worst -> {
             Members left = worst.movement().after().nodes();
-            Load after = worst.movement().after().requests();
+            Load after = analysis.mainLoad(worst);
             Members all = analysis.current.nodes();
-            Load before = analysis.usage().requests();
-            double growth = all.weight() / left.weight();
+            Load before = analysis.load(analysis.mainLoad());
+            double growth = analysis.growth(worst);
             List<Integer> shown = shown(left, after);
             return new BarPlot(
                     "failure",
-                    (analysis.isKeyless ? "Key" : "Request") + " load if " + worst.name() + " fails" + limited(left),
+                    (analysis.current.hasReplicas() ? "Replica" : analysis.isKeyless ? "Key" : "Request") + " load if " + worst.name() + " fails" + limited(left),
                     Axis.linear("load (1 = fair share before the failure)"),
                     names(left, shown),
                     List.of(

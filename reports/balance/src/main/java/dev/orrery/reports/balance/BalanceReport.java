@@ -62,6 +62,11 @@ public final class BalanceReport {
     private final @Nullable SimulationReport simulation;
     final @Nullable ObservedLoad observed;
 
+/** Null without a cache size, or if the input is in doubt. */
+final @Nullable HitRateReport hits;
+
+private final boolean withholdsHits;
+
     /**
      * Checks the thresholds and works out a recommendation.
      *
@@ -72,22 +77,48 @@ public final class BalanceReport {
             List<Threshold> thresholds,
             Origin origin,
             @Nullable SimulationReport simulation,
-            @Nullable ObservedLoad observed) {
+            @Nullable ObservedLoad observed, @Nullable HitRates hitRates) {
+withholdsHits = hitRates != null && !origin.uncertainties().isEmpty();
+hits = hitRates == null || withholdsHits ? null : new HitRateReport(hitRates);
         this.observed = observed;
         this.simulation = simulation;
         this.analysis = analysis;
         this.origin = origin;
         tables = new BalanceTables(analysis);
         findings = new Findings(analysis);
-        thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis, observed)));
+        thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis, observed, hitRates, withholdsHits)));
         goals = new Goals(analysis, thresholds);
-        recommendation = !origin.doubts().isEmpty()
-                ? "Resolve the warning about the input first, because the real servers may have another load."
-                : observed != null
-                        ? "Add --simulate to see the headroom, and to compare policies with a slow or dead server."
-                        : Recommendation.of(
-                                analysis, goals, verdicts, !origin.caveats().isEmpty());
-    }
+        recommendation = advice();
+}
+
+private String advice() {
+if (!origin.doubts().isEmpty() || (withholdsHits && !analysis.input.hashesThroughout())) {
+return "Resolve the warning about the input first, because the real servers may have another load.";
+}
+return Optional.ofNullable(hits).flatMap(HitRateReport::advice).orElseGet(() -> analysis.input.hashesThroughout()
+? Recommendation.of(analysis, goals, verdicts, !origin.caveats().isEmpty())
+: simulation != null ? String.join(" ", simulation.headlines())
+: "Add --simulate to see the headroom, and to compare policies with a slow or dead server. If the servers are caches, add --cache-size.");
+}
+
+/** Returns whether each key has a node, without which the report has no tables of keys. */
+public boolean placesKeys() {
+return !analysis.input.assumed();
+}
+
+/** Returns how the caches were modelled; empty without hit rates. */
+public List<String> cacheModel() {
+return hits == null ? List.of() : hits.method();
+}
+
+/** Returns the tables of hit rates that have rows. */
+public List<Table> hitRates() {
+return hitSheets().stream().filter(sheet -> sheet.size() > 0).map(sheet -> sheet.table(Integer.MAX_VALUE)).toList();
+}
+
+private List<Sheet<?>> hitSheets() {
+return hits == null ? List.of() : List.of(hits.policies(), hits.effects());
+}
 
     /** Returns what was detected in the input, and how a report without keys was computed. */
     public List<String> notes() {
@@ -115,17 +146,26 @@ public final class BalanceReport {
         return observed != null ? observed.subject() : findings.subject();
     }
 
-    /** Returns the main result, in one sentence. */
-    public String headline() {
-        return observed != null
-                ? observed.headline()
-                : findings.balance(!origin.uncertainties().isEmpty());
-    }
+    /** Returns the main results: any hit rates, and then the simulation or the load. */
+public List<String> headlines() {
+List<String> lines = new ArrayList<>(hits == null ? List.of() : hits.headlines());
+if (withholdsHits) {
+lines.add("The hit rate is unknown, because of the input: " + uncertainty() + ".");
+}
+if (simulation != null) {
+lines.addAll(simulation.headlines());
+} else if (observed != null) {
+lines.add(observed.headline());
+} else if (placesKeys()) {
+lines.add(findings.balance(!origin.uncertainties().isEmpty()));
+}
+return lines;
+}
 
     /** Returns the words that qualify the verdict if it is about no real keys, or about hashing that the nodes do not use. */
     public String qualifier() {
         return (analysis.isKeyless ? " without --keys" : "")
-                + (observed == null && analysis.input.isHypothetical() ? " (hypothetical: with hashing)" : "");
+                + (placesKeys() && analysis.input.isHypothetical() ? " (hypothetical: with hashing)" : "");
     }
 
     /** Returns the advice, in one sentence. */
@@ -158,7 +198,7 @@ public final class BalanceReport {
     /** Returns the reason for an inconclusive verdict. */
     public String uncertainty() {
         return origin.uncertainties().stream().map(Caveat::text).findFirst()
-                .orElse("a result is too close to its limit to decide with generated keys: add --keys");
+                .orElse(analysis.isKeyless ? "a result is too close to its limit to decide with generated keys: add --keys" : "the warm-up did not fill the caches, so the real hit rate may meet its limit: use a longer log");
     }
 
     /** Returns the logged load of servers that do not hash, or null. It replaces the hypothetical placement. */
@@ -209,23 +249,25 @@ public final class BalanceReport {
         json.put(
                 "measuredOn",
                 !analysis.isKeyless ? "keys" : analysis.current.isExact() ? "hash-space" : "generated-keys");
-        json.put("nodes", tables.nodes(Integer.MAX_VALUE).json());
+        json.put("nodes", placesKeys() ? tables.nodes(Integer.MAX_VALUE).json() : List.of());
         Map<String, Object> balance = new LinkedHashMap<>();
         tables.balance().json().forEach(row -> balance.put(String.valueOf(row.remove("metric")), row));
-        json.put("balance", balance);
-        json.put("skew", skew());
-        json.put("hotKeys", tables.hotKeys().json());
+        json.put("balance", placesKeys() ? balance : Map.of());
+        json.put("skew", placesKeys() ? skew() : null);
+        json.put("hotKeys", placesKeys() ? tables.hotKeys().json() : List.of());
         json.put("changes", changes());
         json.put("failures", tables.failures().json());
-        json.put("unprotected", tables.unprotected().json());
+        json.put("unprotected", placesKeys() ? tables.unprotected().json() : List.of());
         json.put("algorithms", tables.algorithms().json());
         json.put("recommendation", recommendation);
         json.put("thresholds", thresholds().json());
         json.put("passed", verdict() == Verdict.PASS);
         json.put("doubts", origin.uncertainties().stream().map(Caveat::text).toList());
         json.put("observed", observed == null ? null : observed.sheet().json());
-        json.put("simulation", simulation == null ? null : simulation.json());
-        json.put("assumptions", assumptions());
+        json.put("hitRates", hits == null ? null : hits.policies().json());
+json.put("hitRateChanges", hits == null ? null : hits.effects().json());
+json.put("simulation", simulation == null ? null : simulation.json());
+        json.put("assumptions", Stream.concat(assumptions().stream(), cacheModel().stream()).toList());
         json.put("notes", notes());
         json.put("warnings", origin.warnings());
         return JsonText.of(json);
@@ -233,7 +275,7 @@ public final class BalanceReport {
 
     private Map<String, @Nullable Object> skew() {
         Map<String, @Nullable Object> skew = new LinkedHashMap<>();
-        skew.put("floor", Sheet.raw(analysis.skew.floor()));
+        skew.put("floor", Sheet.raw(analysis.wholeSkew.floor()));
         skew.put("unavoidableFraction", Sheet.raw(findings.unavoidable()));
         skew.put("idealHashLow", Sheet.raw(analysis.skew.low()));
         skew.put("idealHashMedian", Sheet.raw(analysis.skew.typical()));
@@ -280,8 +322,7 @@ public final class BalanceReport {
                         "moves",
                         "replica-moves",
                         "failures",
-                        "failover",
-                        "algorithms")
+                        "failover", "algorithms", "hit-rates", "hit-rate-changes")
                 .map(name -> name + ".csv");
         Draft.check(
                 directory,
@@ -297,15 +338,11 @@ public final class BalanceReport {
      */
     public Path write(Path directory, boolean charts) throws FolderException {
         try (Draft draft = Draft.begin(directory, OutputKind.BALANCE)) {
-            for (Sheet<?> sheet : List.of(
-                    tables.nodes(Integer.MAX_VALUE),
-                    tables.balance(),
-                    tables.hotKeys(),
-                    tables.changes(),
-                    tables.transfers("moves", "change", analysis.changes),
-                    tables.failures(),
-                    tables.transfers("failover", "failed", analysis.failures),
-                    tables.algorithms())) {
+            List<Sheet<?>> sheets = new ArrayList<>(hitSheets());
+if (placesKeys()) {
+sheets.addAll(List.of(tables.nodes(Integer.MAX_VALUE), tables.balance(), tables.hotKeys(), tables.changes(), tables.transfers("moves", "change", analysis.changes), tables.failures(), tables.transfers("failover", "failed", analysis.failures), tables.algorithms()));
+}
+for (Sheet<?> sheet : sheets) {
                 draft.write(sheet.name() + ".csv", sheet.csv());
             }
             if (analysis.current.hasReplicas()) {
@@ -315,14 +352,16 @@ public final class BalanceReport {
             }
             draft.write(JSON, json());
             RingPlots ring = new RingPlots(analysis);
-            List<Plot> ofRing = analysis.input.assumed() && (observed != null || simulation != null)
+            List<Plot> ofRing = !placesKeys()
                     ? List.of()
                     : Stream.of(ring.ring(), ring.sizes(goals), ring.change())
                             .flatMap(Optional::stream)
                             .toList();
-            draft.write(RunFolder.REPORT, new BalancePage(this, analysis, ofRing).html());
-            List<Plot> plots = new ArrayList<>(new BalancePlots(analysis).all());
-            plots.addAll(ofRing);
+            Optional<Plot> ofHits = Optional.ofNullable(hits).map(HitRateReport::plot);
+draft.write(RunFolder.REPORT, new BalancePage(this, analysis, ofRing, ofHits.orElse(null)).html());
+List<Plot> plots = new ArrayList<>(placesKeys() ? new BalancePlots(analysis).all() : List.of());
+plots.addAll(ofRing);
+ofHits.ifPresent(plots::add);
             if (simulation != null) {
                 draft.write("simulation.csv", simulation.sheet().csv());
                 draft.write(ProxyScenario.FILE, simulation.scenario());

@@ -131,9 +131,9 @@ record BalanceTables(BalanceAnalysis analysis) {
                 .column("requestFraction", ofRequests("requests moved"), FRACTION, of(Movement::fractionOfRequests))
                 .column(
                         "maxOverMean",
-                        "max/mean after",
+                        analysis.current.hasReplicas() ? "replicas max/mean after" : "max/mean after",
                         RATIO,
-                        of(moved -> moved.after().requests().maxOverMean()))
+                        change -> analysis.mainLoad(change).maxOverMean())
                 .column("needless", "needless", FRACTION, of(Movement::needless))
                 .raw("replicas", change -> change.replicas().keys())
                 .column(
@@ -175,8 +175,8 @@ record BalanceTables(BalanceAnalysis analysis) {
                         "mostLoaded",
                         "most loaded after",
                         TEXT,
-                        of(moved -> moved.after().requests().mostLoaded()))
-                .column("peakLoad", "its load", RATIO, of(analysis::peak));
+                        failure -> analysis.mainLoad(failure).mostLoaded())
+                .column("peakLoad", analysis.current.hasReplicas() ? "its replica load" : "its load", RATIO, analysis::peak);
     }
 
     Sheet<String> unprotected() {

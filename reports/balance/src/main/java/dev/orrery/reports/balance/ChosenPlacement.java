@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param description the algorithm and its settings, such as {@code nginx (hash consistent)}
  * @param settings the settings of a configurable load balancer; null for other algorithms
  * @param then the placement for the nodes of {@code --then}, which may use another hash function
+ * @param thenPolicy the policy after the change if it does not hash, so that only the nodes of {@code then} count
  * @param notes what was detected in the node files
  * @param warnings reasons why the result may not be what the user meant
  * @param caveats the reasons why the product may not place keys as {@code placement} does
@@ -41,6 +43,7 @@ public record ChosenPlacement(
         @Nullable BalancerSettings settings,
         Placement placement,
         @Nullable Placement then,
+@Nullable String thenPolicy,
         List<String> notes,
         List<String> warnings,
         List<Caveat> caveats,
@@ -86,14 +89,24 @@ public record ChosenPlacement(
         return assumed || group.isUnhashed();
     }
 
-    /** Returns the same choice for other nodes. */
+    /** Returns whether each key has a node, now and after a planned change. */
+public boolean hashesThroughout() {
+return !assumed && thenPolicy == null;
+}
+
+/** Returns the present policy or algorithm in words. */
+String policy() {
+return assumed ? ControlCharacters.escape(group.policy()) : description;
+}
+
+/** Returns the same choice for other nodes. */
     ChosenPlacement with(Placement other) {
         return new ChosenPlacement(
                 algorithm,
                 description,
                 settings,
                 other,
-                then,
+                then, thenPolicy,
                 notes,
                 warnings,
                 caveats,

@@ -18,7 +18,7 @@ record Findings(BalanceAnalysis analysis) {
 
     String subject() {
         KeyCounts keys = analysis.keys;
-        return analysis.input.description() + ", "
+        return analysis.input.policy() + ", "
                 + Format.count(analysis.current.nodes().size(), "node") + ", "
                 + (analysis.isKeyless
                         ? "no keys"
@@ -26,7 +26,7 @@ record Findings(BalanceAnalysis analysis) {
     }
 
     String balance(boolean uncertain) {
-        String name = analysis.mainLoad(analysis.loads);
+        String name = analysis.mainLoad();
         Load load = analysis.load(name);
         boolean assumed = analysis.input.isHypothetical();
         return (assumed ? "If these nodes used hashing, the" : uncertain ? "In the model, the" : "The")
@@ -35,17 +35,21 @@ record Findings(BalanceAnalysis analysis) {
                 + times(load.maxOverMean())
                 + " its fair share of " + named(name) + "."
                 + load.aboutIdleNodes(name.equals(Threshold.REQUESTS) ? "No request maps to" : "No key maps to")
-                + (uncertain && !analysis.input.assumed() ? " The real load may differ: see the warning." : "");
+                + (uncertain ? " The real load may differ: see the warning." : "");
     }
 
     private String named(String load) {
         return analysis.current.hasReplicas() && !load.equals(Threshold.REPLICAS) ? load + " as the first node" : load;
     }
 
-    /** Points out an imbalance of bytes that the headline would hide. */
+    /** Points out an imbalance of bytes or of first nodes that the headline would hide. */
     List<String> otherImbalances() {
         List<String> lines = new ArrayList<>();
-        Load bytes = analysis.usage().bytes();
+        Load first = analysis.load(analysis.demand());
+if (first.maxOverMean() > 1.1 * analysis.load(analysis.mainLoad()).maxOverMean()) {
+lines.add("First nodes are more uneven than replicas: " + first.mostLoaded() + " gets " + times(first.maxOverMean()) + " its fair share of " + analysis.demand() + ".");
+}
+Load bytes = analysis.usage().bytes();
         if (bytes.maxOverMean() > 1.1 * analysis.usage().requests().maxOverMean()) {
             lines.add("Bytes are more uneven than requests: " + bytes.mostLoaded() + " transfers "
                     + times(bytes.maxOverMean()) + " its fair share.");
@@ -56,7 +60,7 @@ record Findings(BalanceAnalysis analysis) {
     /** Returns the part of the highest load's excess over the fair share that no algorithm can remove, from 0 to 1. */
     double unavoidable() {
         double excess = analysis.usage().requests().maxOverMean() - 1;
-        return excess <= 0 ? 0 : Math.min(1, (analysis.skew.floor() - 1) / excess);
+        return excess <= 0 ? 0 : Math.min(1, (analysis.wholeSkew.floor() - 1) / excess);
     }
 
     List<String> hotKeys() {
@@ -65,6 +69,8 @@ record Findings(BalanceAnalysis analysis) {
         }
         KeyCounts keys = analysis.groups;
         Skew skew = analysis.skew;
+SettingSearch.Change whole = analysis.ungrouped;
+double floor = analysis.wholeSkew.floor();
         int hottest = keys.hottest(1)[0];
         return List.of(
                 keys.requests(hottest) == 1
@@ -77,21 +83,20 @@ record Findings(BalanceAnalysis analysis) {
                                 + percent((double) keys.requests(hottest) / keys.requests()) + " of all requests.",
                 "With these keys, even an ideal hash function gives " + times(skew.low()) + " to " + times(skew.high())
                         + " (90% of trials).",
-                skew.floor() > 1.005
-                        ? "No algorithm can get below " + times(skew.floor()) + ", so " + percent(unavoidable())
-                                + " of the excess load is unavoidable."
-                        : "Every key fits within the largest fair share, so the lower bound for any placement is 1.00x.");
+                (whole == null ? "" : "Hashing the whole keys gives " + times(whole.result().usage().requests().maxOverMean()) + ". ")
++ (floor > 1.005 ? "No algorithm can get below " + times(floor) + ", so " + percent(unavoidable()) + " of the excess load is unavoidable."
+: "Every key fits within the largest fair share, so the lower bound for any placement is 1.00x."));
     }
 
     List<String> changes() {
         List<String> lines = new ArrayList<>();
         for (WhatIf change : analysis.changes) {
             Movement moved = change.replicas();
-            String worst = analysis.mainLoad(change.loads());
+            String worst = analysis.mainLoad();
             lines.add(change.name() + ": " + percent(moved.fractionOfKeys()) + " of " + analysis.movedItems()
                     + " move (" + percent(moved.needless()) + " needlessly; the minimum for an even load is "
                     + percent(moved.minimum()) + "), then max/mean is "
-                    + times(Goals.value(change.loads(), worst))
+                    + times(analysis.mainLoad(change).maxOverMean())
                     + (analysis.current.hasReplicas() ? " for " + named(worst) : ""));
         }
         analysis.untriedChanges.forEach(reason -> lines.add("not tried: " + reason));
@@ -149,9 +154,8 @@ record Findings(BalanceAnalysis analysis) {
                     .findFirst();
             worst.ifPresent(
                     failure -> lines.add("Worst " + (isNode ? "node" : "zone") + " failure: without " + failure.name()
-                            + ", " + failure.movement().after().requests().mostLoaded() + " gets "
-                            + times(analysis.peak(failure.movement())) + " its current fair share of "
-                            + analysis.demand() + "."));
+                            + ", " + analysis.mainLoad(failure).mostLoaded() + " gets "
+                            + times(analysis.peak(failure)) + " its current fair share of " + analysis.mainLoad() + "."));
         }
         List<String> backups = analysis.input.rules().backups();
         if (!backups.isEmpty()) {

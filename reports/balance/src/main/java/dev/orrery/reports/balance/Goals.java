@@ -17,7 +17,7 @@ final class Goals {
     private final Map<String, Double> asked = new LinkedHashMap<>();
     private final Map<String, Double> all = new LinkedHashMap<>();
 
-    /** Whether the user also limits moves or bytes, at which no advice aims. */
+    /** Whether the user also limits moves, bytes or the hit rate, at which no advice aims. */
     final boolean hasOtherThresholds;
 
     Goals(BalanceAnalysis analysis, List<Threshold> thresholds) {
@@ -41,12 +41,12 @@ final class Goals {
         return asked.entrySet().stream().min(Map.Entry.comparingByValue());
     }
 
-    /** Returns the highest load that misses its goal. The user's thresholds come first. */
+    /** Returns the highest load that misses its goal. The user's thresholds come first, and then the main load. */
     Optional<String> worstMiss(Map<String, Load> loads) {
         return all.keySet().stream()
                 .filter(load -> value(loads, load) > limit(load))
                 .max(Comparator.<String, Boolean>comparing(asked::containsKey)
-                        .thenComparingDouble(load -> value(loads, load)));
+                        .thenComparing(analysis.mainLoad()::equals).thenComparingDouble(load -> value(loads, load)));
     }
 
     /** Returns the max/mean that a good placement rarely exceeds with these keys. */

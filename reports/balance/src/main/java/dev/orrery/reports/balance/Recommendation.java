@@ -43,7 +43,7 @@ final class Recommendation {
         this.analysis = analysis;
         this.nodes = analysis.current.nodes();
         this.goals = goals;
-        load = goals.worstMiss(analysis.loads).orElse(analysis.mainLoad(analysis.loads));
+        load = goals.worstMiss(analysis.loads).orElse(analysis.mainLoad());
         target = goals.limit(load);
         now = analysis.load(load).maxOverMean();
         search = new SettingSearch(analysis, goals, load);
@@ -59,8 +59,9 @@ final class Recommendation {
         ONE_NODE,
         ALREADY_BOUNDED,
         UNEVEN_CAPACITY,
-        POOR_PLACEMENT,
-        NULL_KEYS,
+        GROUPED_KEYS,
+POOR_PLACEMENT,
+NULL_KEYS,
         HOT_KEYS,
         FEW_KEYS,
         UNEVEN_PLAN,
@@ -94,7 +95,11 @@ final class Recommendation {
     }
 
     private Finding causeOfImbalance() {
-        if (!load.equals(Threshold.REQUESTS)) {
+        SettingSearch.Change whole = analysis.ungrouped;
+// Unless the groups are large, placing their keys separately can win only by luck.
+if (whole != null && !analysis.input.rules().boundsLoad() && search.halvesExcess(whole.result()) && (load.equals(Threshold.REQUESTS) ? now > analysis.wholeSkew.high() : analysis.idealKeys.typical() > target)) {
+return Finding.GROUPED_KEYS;
+} else if (!load.equals(Threshold.REQUESTS)) {
             return goals.isLuck(load) ? Finding.FEW_KEYS : Finding.POOR_PLACEMENT;
         } else if (analysis.input.rules().boundsLoad()) {
             return Finding.ALREADY_BOUNDED;
@@ -121,10 +126,7 @@ final class Recommendation {
     private String advice() {
         Finding finding = decide();
         String advice = sentence(finding) + failover();
-        if (analysis.input.assumed()) {
-            return "These nodes do not use hashing now, so this report does not describe their current load. If you switch to hashing: "
-                    + advice;
-        }
+        
         return disruption()
                 .filter(unused -> finding != Finding.DISRUPTIVE_CHANGE && analysis.input.then() != null)
                 .map(disruption -> advice + " Also, " + disruption)
@@ -139,7 +141,8 @@ final class Recommendation {
             case ALREADY_BOUNDED ->
                 "Your hash-balance-factor already moves requests off busy servers, which these loads do not show. Use --simulate to measure its effect.";
             case UNEVEN_CAPACITY -> unevenCapacity(lastNodes());
-            case POOR_PLACEMENT -> search.find().map(this::withEffects).orElseGet(this::unevenPlacement);
+            case GROUPED_KEYS -> withEffects(Objects.requireNonNull(analysis.ungrouped));
+case POOR_PLACEMENT -> search.find().map(this::withEffects).orElseGet(this::unevenPlacement);
             case NULL_KEYS ->
                 "Remove the 'null' lines if they are records without a key, because a producer spreads such records over the partitions.";
             case HOT_KEYS -> hotKeys(analysis.groups);
@@ -161,9 +164,7 @@ final class Recommendation {
     }
 
     private String approval() {
-        if (analysis.input.assumed()) {
-            return "The load would be even: ";
-        }
+        
         return analysis.unprotected.isEmpty() ? "Keep this setup: " : "The load is even: ";
     }
 
@@ -288,8 +289,7 @@ final class Recommendation {
     }
 
     private String withEffects(SettingSearch.Change change) {
-        Map<String, Load> loads = change.result().loads();
-        double result = Goals.value(loads, missed.isEmpty() ? analysis.mainLoad(loads) : load);
+        double result = Goals.value(change.result().loads(), load);
         double fraction = Movement.ofReplicas(analysis.current, change.result()).fractionOfKeys();
         String moved = percent(fraction) + " of the " + analysis.movedItems();
         boolean isCostly = missed.isEmpty() && now - result < SMALL_GAIN && fraction > LARGE_MOVE;
@@ -303,11 +303,11 @@ final class Recommendation {
                         : ".")
                 + (!goals.areMetBy(change.result())
                         ? " That does not meet your thresholds."
-                        : goals.hasOtherThresholds ? " It may miss your limits on moves or bytes." : "");
+                        : goals.hasOtherThresholds ? " It may miss your other limits." : "");
     }
 
     private String lowers(double result) {
-        return "lowers the highest load from " + times(now) + " to " + times(result) + " the fair share";
+        return "lowers the highest load" + (analysis.current.hasReplicas() ? " of " + load : "") + " from " + times(now) + " to " + times(result) + " the fair share";
     }
 
     private String unevenPlacement() {

@@ -37,14 +37,17 @@ public final class SimulationReport {
     private final PoolModel pool;
 
     private final Headroom headroom;
+private final boolean showsHits;
     private final Map<Assumption, String> broken;
 
     /**
      * Presents the results of the runs.
      *
      * @param uncertainties the reasons why no threshold can pass, which also rule out a prediction
+     * @param showsHits whether the table has the hit rate of unlimited caches, because the real size is unknown
      */
-    public SimulationReport(PolicyComparison comparison, List<String> uncertainties) {
+    public SimulationReport(PolicyComparison comparison, List<String> uncertainties, boolean showsHits) {
+this.showsHits = showsHits;
         this.comparison = comparison;
         scenario = comparison.scenarios.get(0);
         pool = comparison.pool;
@@ -365,7 +368,7 @@ private double errorRate(Prediction result) {
 .column("errorRate", "error rate", Kind.FRACTION, this::errorRate)
                 .column(
                         "hitRate",
-                        "cache hits",
+                        showsHits ? "cache hits" : "",
                         Kind.FRACTION,
                         row -> row.likely().hitRate())
                 .raw("busiest", row -> row.likely().responses().mostLoaded())

@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.reports.balance.CacheReplay.Result;
 import static dev.orrery.reports.text.Format.decimals;
 
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
@@ -12,10 +13,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An upper limit for a result of a load-balance report.
+ * A limit for a result of a load-balance report. Only the limit for the hit rate is a lower limit.
  *
- * @param metric {@code requests}, {@code keys}, {@code bytes} or {@code replicas} for that max/mean, {@code load} for a limit without a name, or {@code moved}
- * @param limit a max/mean, or the fraction of keys that may move
+ * @param metric {@code requests}, {@code keys}, {@code bytes} or {@code replicas} for that max/mean, {@code load} for a limit without a name, {@code moved} or {@code hit-rate}
+ * @param limit a max/mean or a fraction
  * @param isStrict whether a result that equals the limit misses it
  */
 public record Threshold(String metric, double limit, boolean isStrict) {
@@ -25,6 +26,7 @@ public record Threshold(String metric, double limit, boolean isStrict) {
 
     private static final String UNNAMED = "load";
     private static final String MOVED = "moved";
+private static final String HIT_RATE = "hit-rate";
 
     /** The relative size of a floating-point rounding error. */
     private static final double ROUNDING = 1e-12;
@@ -33,11 +35,12 @@ public record Threshold(String metric, double limit, boolean isStrict) {
      * The outcome of comparing one result with its limit.
      *
      * @param subject the result in words, such as {@code requests max/mean}
-     * @param isTooClose whether other generated keys could give another outcome
+     * @param value null if the result is withheld
+     * @param isTooClose whether other generated keys or a longer warm-up could give another outcome
      * @param text a line for people, with the value and the limit
      */
     public record Verdict(
-            String subject, double value, double limit, boolean passed, boolean isTooClose, String text) {}
+            String subject, @Nullable Double value, double limit, boolean passed, boolean isTooClose, String text) {}
 
     /**
      * Parses a threshold such as {@code requests<1.25}, or a short form for "at most": {@code 1.25}, {@code keys=1.1} or {@code moved=10%}.
@@ -46,20 +49,20 @@ public record Threshold(String metric, double limit, boolean isStrict) {
      */
     public static Threshold parse(String text) {
         String full =
-                text.replace(" ", "").replaceFirst("^(?=\\d)", REQUESTS + "=").replaceFirst("\\b=", "<=");
+                text.replace(" ", "").replaceFirst("^(?=\\d)", REQUESTS + "=").replaceFirst("\\b=", text.contains(HIT_RATE) ? ">=" : "<=");
         return ThresholdParser.option(full, Threshold::measure)
                 .filter(parsed ->
-                        parsed.isUpperLimit() && measure(parsed.metric().name()).isPresent())
+                        parsed.isUpperLimit() != (parsed.metric().kind() == MetricKind.HIT_RATE) && measure(parsed.metric().name()).isPresent())
                 .map(parsed -> new Threshold(
                         text.strip().matches("\\d.*")
                                 ? UNNAMED
                                 : shortName(parsed.metric().name()),
-                        parsed.limit().doubleValue() / (parsed.metric().kind() == MetricKind.MOVED_KEYS ? 100 : 1),
+                        parsed.limit().doubleValue() / (parsed.metric().kind().unit() == MetricKind.MOVED_KEYS.unit() ? 100 : 1),
                         !parsed.holds(parsed.limit())))
-                .filter(parsed -> parsed.metric.equals(MOVED) || parsed.limit >= 1)
+                .filter(parsed -> parsed.metric.equals(HIT_RATE) ? parsed.limit <= 1 : parsed.metric.equals(MOVED) || parsed.limit >= 1)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25,"
-                                + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage of keys, such as moved=10%"));
+                                + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage, such as moved=10% or \"hit-rate >= 70%\""));
     }
 
     /** Returns the catalogue's entry for a result. Bytes and replicas are weighted keys. */
@@ -68,6 +71,7 @@ public record Threshold(String metric, double limit, boolean isStrict) {
             case REQUESTS -> Optional.of(MetricKind.REQUEST_BALANCE);
             case "keys", "bytes", "replicas" -> Optional.of(MetricKind.KEY_BALANCE);
             case MOVED -> Optional.of(MetricKind.MOVED_KEYS);
+case HIT_RATE -> Optional.of(MetricKind.HIT_RATE);
             default -> Optional.empty();
         };
     }
@@ -82,8 +86,15 @@ public record Threshold(String metric, double limit, boolean isStrict) {
      *
      * @throws IllegalArgumentException if the input does not provide the metric
      */
-    List<Verdict> check(BalanceAnalysis analysis, @Nullable ObservedLoad observed) {
-        if (observed != null && (metric.equals(REQUESTS) || metric.equals(UNNAMED))) {
+    List<Verdict> check(BalanceAnalysis analysis, @Nullable ObservedLoad observed, @Nullable HitRates hitRates, boolean isInDoubt) {
+if (metric.equals(HIT_RATE)) {
+if (hitRates == null) {
+throw uncheckable(HIT_RATE, "");
+}
+return isInDoubt ? List.of(new Verdict("hit rate", null, limit, false, true, "hit rate is unknown")) : check(hitRates);
+} else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
+throw new IllegalArgumentException("with --then and a policy that does not hash, a threshold can limit only the hit rate");
+} else if (observed != null && (metric.equals(REQUESTS) || metric.equals(UNNAMED))) {
             return List.of(verdict(REQUESTS, Map.of(REQUESTS, observed.load()), " in the log", 0));
         } else if (analysis.input.assumed()) {
             throw new IllegalArgumentException("these nodes are not configured to hash, so a threshold can limit only"
@@ -113,11 +124,27 @@ public record Threshold(String metric, double limit, boolean isStrict) {
         return verdicts;
     }
 
-    /** Returns the names of the loads that this limits. With replicas, a limit on the keys counts every copy too. */
+    private List<Verdict> check(HitRates rates) {
+Verdict now = hitRate("hit rate", rates.yours.result());
+return rates.analysis.input.then() == null ? List.of(now) : List.of(now, hitRate("hit rate after the change", rates.effects.get(0).warm()));
+}
+
+private Verdict hitRate(String subject, Result result) {
+Verdict verdict = verdict(subject, result.hitRate(), 100, "%", 0);
+boolean mayPass = !verdict.passed() && holds(result.upperBound());
+return new Verdict(subject, verdict.value(), limit, verdict.passed(), mayPass, result.isLowerBound() ? verdict("lower bound of the " + subject, result.hitRate(), 100, "%", 0).text() : verdict.text());
+}
+
+private boolean holds(double value) {
+double margin = metric.equals(HIT_RATE) ? value - limit : limit - value;
+return isStrict ? margin > ROUNDING : margin >= -ROUNDING;
+}
+
+/** Returns the names of the loads that this limits. With replicas, a limit on the keys counts every copy too. */
     List<String> loads(BalanceAnalysis analysis) {
         String load = metric.equals(UNNAMED) ? analysis.demand() : metric;
         boolean countsCopies = analysis.current.hasReplicas() && (metric.equals(UNNAMED) || metric.equals(KEYS));
-        return metric.equals(MOVED) ? List.of() : countsCopies ? List.of(load, REPLICAS) : List.of(load);
+        return metric.equals(MOVED) || metric.equals(HIT_RATE) ? List.of() : countsCopies ? List.of(load, REPLICAS) : List.of(load);
     }
 
     /** Returns the highest value that meets the limit. */
@@ -128,7 +155,8 @@ public record Threshold(String metric, double limit, boolean isStrict) {
     private static IllegalArgumentException uncheckable(String metric, String when) {
         return new IllegalArgumentException("the threshold on " + metric + " cannot be checked" + when + ": "
                 + switch (metric) {
-                    case MOVED -> "no change was tried; specify one with --then";
+                    case HIT_RATE -> "add --cache-size";
+case MOVED -> "no change was tried; specify one with --then";
                     case REQUESTS -> "there are no requests without --keys; limit the keys instead";
                     case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";
                     default -> "each key has one node; add --replicas, with an algorithm that supports it";
@@ -162,9 +190,9 @@ public record Threshold(String metric, double limit, boolean isStrict) {
                 subject,
                 value,
                 limit,
-                isStrict ? value < limit - ROUNDING : value <= limit + ROUNDING,
+                holds(value),
                 Math.abs(value - limit) < noise,
-                subject + " is " + decimals(value * scale, decimals) + unit + ", limit " + (isStrict ? "< " : "")
+                subject + " is " + decimals(value * scale, decimals) + unit + ", limit " + (metric.equals(HIT_RATE) ? isStrict ? "> " : ">= " : isStrict ? "< " : "")
                         + decimals(limit * scale, decimals) + unit);
     }
 }

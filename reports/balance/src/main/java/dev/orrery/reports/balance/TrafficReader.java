@@ -1,5 +1,6 @@
 package dev.orrery.reports.balance;
 
+import java.util.Objects;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.input.InvalidLineException;
@@ -36,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
     private static final List<String> URL_FIELDS = List.of("url", "path", "target", "host-url");
-    private static final Pattern PRIVATE_FIELD = Pattern.compile(
+    private static final List<String> READS = List.of("GET", "HEAD", "");
+private static final Pattern PRIVATE_FIELD = Pattern.compile(
             "(?i)\\barg|query|param|urlp|cook|auth|token|session|jwt|api.?key|user|secret|passw|(hdr\\(|http_)(?!host)");
 
     /**
@@ -53,7 +55,7 @@ public final class TrafficReader {
             List<Caveat> doubts, double malformedFraction,
             boolean confirmsPlacement,
             Map<String, Long> served,
-            boolean hasPrivateKeys) {}
+            boolean hasPrivateKeys, @Nullable KeyTrace trace) {}
 
     private final ChosenPlacement chosen;
     private final NodeGroup group;
@@ -61,6 +63,7 @@ public final class TrafficReader {
     private final KeyFields fields;
     private final LogOptions format;
     private final @Nullable ReplayWindow window;
+private final @Nullable KeyTrace trace;
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
@@ -75,13 +78,15 @@ public final class TrafficReader {
      * Prepares to read a file once.
      *
      * @param window the receiver of the requests to simulate, or null if only keys are needed
+     * @param trace the receiver of the requests in order, or null
      */
     public TrafficReader(
             ChosenPlacement chosen,
             KeyFields fields,
             LogOptions format,
             boolean keepsAll,
-            @Nullable ReplayWindow window) {
+            @Nullable ReplayWindow window, @Nullable KeyTrace trace) {
+this.trace = trace;
         this.chosen = chosen;
         group = chosen.group();
         hashed = chosen.keyField();
@@ -135,7 +140,7 @@ all.addAll(filter.doubts());
                 warnings, all, openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
                 filter.served,
-                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find());
+                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find(), trace);
     }
 
     /** Returns whether the log had requests, but only for other servers. */
@@ -145,9 +150,18 @@ all.addAll(filter.doubts());
 
     private KeyReader ofList(TextStream input) throws IOException {
         KeyReader keys = KeyReader.open(input, fields);
-        return evaluation(input)
-                .map(function -> keys.mapped(String.valueOf(hashed), function))
-                .orElse(keys);
+        Optional<UnaryOperator<String>> evaluation = evaluation(input);
+KeyTrace order = trace;
+if (order == null) {
+return evaluation.map(function -> keys.mapped(String.valueOf(hashed), function)).orElse(keys);
+}
+return keys.mapped(evaluation.isPresent() ? String.valueOf(hashed) : "key", listed -> {
+String key = evaluation.map(function -> function.apply(listed)).orElse(listed);
+if (!key.isEmpty()) {
+order.add(key, null, 0, /* isCacheable= */ true);
+}
+return key;
+});
     }
 
     /** Returns the function from a listed URL to its key, or nothing if the file lists the keys themselves. */
@@ -206,7 +220,10 @@ all.addAll(filter.doubts());
         KeyExpression replaced = hashed == null || name.equals("key") || name.equalsIgnoreCase(hashed)
                 ? null
                 : new KeyExpression(hashed);
-        return KeyReader.of(log, fields, name, request -> {
+        // A cache stores URLs, even if the balancer hashes the client's address or a cookie.
+boolean storesUrls = fields.key() == null && !name.equals("key") && log.has(LogField.URL);
+String entry = storesUrls && !URL_FIELDS.contains(name) ? log.field("host-url") == null ? "url" : "host-url" : null;
+return KeyReader.of(log, fields, name, request -> {
             String key = ofColumn.apply(expression.evaluate(logged));
             if (!filter.accepts(request, key, log)) {
                 return null;
@@ -219,9 +236,13 @@ all.addAll(filter.doubts());
                 if (key.isEmpty()) {
                     keyless++;
                     return null;
-                }
-            }
-            return key;
+}
+}
+if (trace != null && !key.isEmpty()) {
+boolean isRead = READS.contains(Objects.requireNonNullElse(log.field("method"), ""));
+trace.add(key, entry == null ? null : log.field(entry), log.bytes(), isRead || !storesUrls);
+}
+return key;
         });
     }
 

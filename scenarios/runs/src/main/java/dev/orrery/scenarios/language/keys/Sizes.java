@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads and writes numbers of bytes: a whole number and a unit, such as {@code 64KiB}. */
-final class Sizes {
+public final class Sizes {
     private static final Pattern WORDS = Pattern.compile("([0-9]{1,18})([A-Za-z]*)");
     private static final String PER_SECOND = "/s";
     private static final Pattern FOREIGN_BANDWIDTH = Pattern.compile("([0-9]{1,9}) *([kKmMgG](?:bps|bit|bit/s))?");
@@ -37,7 +37,7 @@ final class Sizes {
      *
      * @throws IllegalArgumentException if the text is not a size, or is above 2<sup>63</sup> - 1 bytes
      */
-    static long parse(String text) {
+    public static long parse(String text) {
         Matcher words = WORDS.matcher(Scalars.withoutBlanks(text));
         if (!words.matches()) {
             throw new IllegalArgumentException(
