@@ -100,8 +100,6 @@ final class Circle {
         return place;
     }
 
-    
-
     /** Returns the points in order, for display. */
     List<TableEntry> table(Members members, LongFunction<String> text) {
         List<TableEntry> table = new ArrayList<>(size());

@@ -5,12 +5,12 @@ import java.util.List;
 /** A placement on a circle of points: a key is owned by the member of the first point at or after its hash. */
 abstract class CirclePlacement extends PreferencePlacement {
     private final Circle circle;
-private final OwnerCycle owners;
+    private final OwnerCycle owners;
 
     CirclePlacement(Members members, Circle circle) {
         super(members);
         this.circle = circle;
-this.owners = new OwnerCycle(circle.size(), circle::owner);
+        this.owners = new OwnerCycle(circle.size(), circle::owner);
     }
 
     final Circle circle() {

@@ -32,12 +32,12 @@ public final class Maglev extends PreferencePlacement implements HashSpace.Sourc
     private static final long SKIP_SEED = 1;
 
     private final int[] entry;
-private final OwnerCycle owners;
+    private final OwnerCycle owners;
 
     private Maglev(Members members, int[] entry) {
         super(members);
         this.entry = entry;
-this.owners = new OwnerCycle(entry.length, place -> entry[place]);
+        this.owners = new OwnerCycle(entry.length, place -> entry[place]);
     }
 
     /**

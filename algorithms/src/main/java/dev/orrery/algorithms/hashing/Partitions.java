@@ -13,12 +13,12 @@ import java.util.List;
  */
 public final class Partitions extends PreferencePlacement implements HashSpace.Source {
     private final SlotTable table;
-private final OwnerCycle owners;
+    private final OwnerCycle owners;
 
     private Partitions(SlotTable table) {
         super(table.members());
         this.table = table;
-this.owners = new OwnerCycle(table.size(), table::owner);
+        this.owners = new OwnerCycle(table.size(), table::owner);
     }
 
     /**

@@ -33,10 +33,10 @@ final class PreferenceList {
     }
 
     int memberCount() {
-return members.size();
-}
+        return members.size();
+    }
 
-/** Returns how many distinct members the list may need to see. */
+    /** Returns how many distinct members the list may need to see. */
     int maxCandidates() {
         return acrossZones ? members.size() : count;
     }

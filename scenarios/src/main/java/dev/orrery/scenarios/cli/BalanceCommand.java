@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.reports.balance.CacheSize;
 import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.CacheSize;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.SimulationInput;
 import dev.orrery.reports.balance.Threshold;
@@ -52,7 +52,7 @@ import picocli.CommandLine.Option;
             "  orrery balance --nodes a,b,c",
             "  orrery balance --nodes \"@upstream.conf\" --keys access.log",
             "  orrery balance --nodes \"@nginx.conf\" --keys access.log --simulate",
-"  orrery balance --nodes \"@nginx.conf\" --keys access.log --cache-size 64MiB",
+            "  orrery balance --nodes \"@nginx.conf\" --keys access.log --cache-size 64MiB",
             "  orrery balance -n \"@upstream.conf\" -k access.log.gz --then \"@upstream-new.conf\"",
             "  orrery balance -a ketama -n a,b,c=2 -k trace.csv --field user_id",
             "  orrery balance -n \"@cluster-nodes.txt\" -k keys.txt --threshold 1.25"
@@ -85,11 +85,15 @@ final class BalanceCommand extends Subcommand {
                     "The column with each row's transferred bytes, or none. Default: a column named bytes or size.")
     private @Nullable String bytesField;
 
-    @Option(names = "--cache-size", paramLabel = "SIZE", description = "The size of each node's cache: a number of keys, or bytes such as 64MiB. Reports the hit rate"
-+ " with your policy, round robin and hashing, and after a change or a failure.")
-private @Nullable String cacheSize;
+    @Option(
+            names = "--cache-size",
+            paramLabel = "SIZE",
+            description =
+                    "The size of each node's cache: a number of keys, or bytes such as 64MiB. Reports the hit rate"
+                            + " with your policy, round robin and hashing, and after a change or a failure.")
+    private @Nullable String cacheSize;
 
-@Option(
+    @Option(
             names = "--threshold",
             paramLabel = "LIMIT",
             description =
@@ -148,14 +152,20 @@ private @Nullable String cacheSize;
                 && (simulationOptions.isEnabled()
                         || keyOptions.field() != null
                         || requestsField != null
-                        || bytesField != null || cacheSize != null
+                        || bytesField != null
+                        || cacheSize != null
                         || !logFormat.options().equals(LogOptions.DETECT))) {
             throw new IllegalArgumentException(
                     "these options need --keys: a file of keys or requests, or - for standard input");
         }
         ChosenPlacement chosen = placementOptions.resolve(true, simulationOptions.isEnabled());
         SimulationInput simulated = simulationOptions.input(chosen);
-        BalanceRequest request = new BalanceRequest(chosen, keyOptions.replication(chosen), limits, simulated, cacheSize == null ? null : CacheSize.parse(cacheSize));
+        BalanceRequest request = new BalanceRequest(
+                chosen,
+                keyOptions.replication(chosen),
+                limits,
+                simulated,
+                cacheSize == null ? null : CacheSize.parse(cacheSize));
         BalanceReport.check(out, simulated != null);
         if (!keyOptions.hasFile()) {
             try (ProgressDisplay display = output.progress()) {

@@ -1,13 +1,12 @@
 package dev.orrery.scenarios.placement;
 
-import dev.orrery.reports.balance.HitRates;
-import dev.orrery.reports.balance.KeyTrace;
-import dev.orrery.reports.balance.CacheSize;
-import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.BalanceAnalysis;
 import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.CacheSize;
 import dev.orrery.reports.balance.ChosenPlacement;
+import dev.orrery.reports.balance.HitRates;
+import dev.orrery.reports.balance.KeyTrace;
 import dev.orrery.reports.balance.ObservedLoad;
 import dev.orrery.reports.balance.PolicyComparison;
 import dev.orrery.reports.balance.ReplayWindow;
@@ -22,6 +21,7 @@ import dev.orrery.reports.keys.KeyCounts;
 import dev.orrery.reports.keys.KeyFields;
 import dev.orrery.reports.keys.KeyReader;
 import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.folder.FolderException;
@@ -54,7 +54,8 @@ public record BalanceRequest(
         ChosenPlacement chosen,
         Replication replication,
         List<Threshold> limits,
-        @Nullable SimulationInput simulated, @Nullable CacheSize cache) {
+        @Nullable SimulationInput simulated,
+        @Nullable CacheSize cache) {
     /** Smaller inputs are done before a progress bar would help. */
     private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
 
@@ -63,19 +64,20 @@ public record BalanceRequest(
     private static final int MAX_GENERATED = 1_000_000;
 
     private static final int MAX_MALFORMED_PERCENT = 10;
-    
 
     /** Rejects what cannot be reported, before any key is read. */
     public BalanceRequest {
         checkSize(chosen.placement());
         checkSize(chosen.then());
-if (cache != null && replication.count() > 1) {
-throw new IllegalArgumentException("--cache-size keeps each key on one node, so it does not work with --replicas");
-}
-if (chosen.then() != null && !chosen.hashesThroughout() && cache == null && simulated == null) {
-throw new IllegalArgumentException("a policy that does not hash gives a key no server, so no keys move. To see how the change affects"
-+ " the hit rate, add --cache-size. To see the load, give each file with --nodes");
-}
+        if (cache != null && replication.count() > 1) {
+            throw new IllegalArgumentException(
+                    "--cache-size keeps each key on one node, so it does not work with --replicas");
+        }
+        if (chosen.then() != null && !chosen.hashesThroughout() && cache == null && simulated == null) {
+            throw new IllegalArgumentException(
+                    "a policy that does not hash gives a key no server, so no keys move. To see how the change affects"
+                            + " the hit rate, add --cache-size. To see the load, give each file with --nodes");
+        }
     }
 
     private static void checkSize(@Nullable Placement placement) {
@@ -96,7 +98,8 @@ throw new IllegalArgumentException("a policy that does not hash gives a key no s
         ReplayWindow window = simulated == null ? null : simulated.window();
         Path path = keys.path();
         for (boolean anyBackend = false; ; anyBackend = true) {
-            TrafficReader reader = new TrafficReader(chosen, fields, log, anyBackend, window, cache == null ? null : new KeyTrace());
+            TrafficReader reader =
+                    new TrafficReader(chosen, fields, log, anyBackend, window, cache == null ? null : new KeyTrace());
             try (InputStream file = keys.open()) {
                 long size = path == null ? 0 : Files.size(path);
                 return reader.read(watcher.apply(file, size));
@@ -167,10 +170,12 @@ throw new IllegalArgumentException("a policy that does not hash gives a key no s
         List<String> warnings = new ArrayList<>(chosen.warnings());
         NodeGroup group = chosen.group();
         if (chosen.assumed() && observed == null && simulated == null && cache == null) {
-throw new IllegalArgumentException(group.otherBalancing() + ". To see the real load, use a log that names its servers ($upstream_addr), or add"
-+ " --simulate. For the hit rate, add --cache-size. To see what hashing would do, add --algorithm " + group.product());
-}
-Placement then = chosen.then();
+            throw new IllegalArgumentException(group.otherBalancing()
+                    + ". To see the real load, use a log that names its servers ($upstream_addr), or add"
+                    + " --simulate. For the hit rate, add --cache-size. To see what hashing would do, add --algorithm "
+                    + group.product());
+        }
+        Placement then = chosen.then();
         if (then != null && then.members().size() < replication.count()) {
             warnings.add("--then has fewer nodes than --replicas, so every key loses a replica");
         }
@@ -179,20 +184,22 @@ Placement then = chosen.then();
                 chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
         BalanceReport.Origin origin = origin(name, command, traffic, warnings, observed);
         KeyTrace trace = traffic.trace();
-HitRates hitRates = cache == null || trace == null ? null : new HitRates(analysis, trace, cache);
-if (simulated == null) {
-return new BalanceReport(analysis, limits, origin, null, observed, hitRates);
+        HitRates hitRates = cache == null || trace == null ? null : new HitRates(analysis, trace, cache);
+        if (simulated == null) {
+            return new BalanceReport(analysis, limits, origin, null, observed, hitRates);
         }
         // The logged load shows where the requests went, but not where a setting such as a cookie would send them after
         // a change.
         List<String> uncertainties = Stream.concat(
                         origin.uncertainties().stream(), observed == null ? Stream.empty() : chosen.caveats().stream())
-                .filter(reason -> !reason.isSimulated()).map(Caveat::text)
+                .filter(reason -> !reason.isSimulated())
+                .map(Caveat::text)
                 .distinct()
                 .toList();
         SimulationReport simulation = new SimulationReport(
                 new PolicyComparison(chosen, simulated, activities.apply("simulating")), uncertainties, cache == null);
-        return new BalanceReport(analysis, limits, origin.warning(simulation.warnings()), simulation, observed, hitRates);
+        return new BalanceReport(
+                analysis, limits, origin.warning(simulation.warnings()), simulation, observed, hitRates);
     }
 
     private BalanceReport.Origin origin(
@@ -205,12 +212,15 @@ return new BalanceReport(analysis, limits, origin, null, observed, hitRates);
         traffic.notes().forEach(note -> notes.add(name + ": " + ControlCharacters.escape(note)));
         traffic.warnings().forEach(warning -> warnings.add(name + ": " + ControlCharacters.escape(warning)));
         // A log can confirm only the configuration that wrote it.
-        Set<Caveat> caveats =
-                new LinkedHashSet<>((observed != null && cache == null) || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
+        Set<Caveat> caveats = new LinkedHashSet<>(
+                (observed != null && cache == null) || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
         caveats.addAll(chosen.thenCaveats());
         List<String> unmatched = observed == null ? List.of() : observed.doubts();
-warnings.addAll(unmatched);
-List<Caveat> doubts = Stream.concat(unmatched.stream().map(Caveat::new), traffic.doubts().stream().map(doubt -> doubt.reworded(ControlCharacters::escape))).toList();
+        warnings.addAll(unmatched);
+        List<Caveat> doubts = Stream.concat(
+                        unmatched.stream().map(Caveat::new),
+                        traffic.doubts().stream().map(doubt -> doubt.reworded(ControlCharacters::escape)))
+                .toList();
         return new BalanceReport.Origin(command, notes, warnings, doubts, List.copyOf(caveats));
     }
 }

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.placement;
 
-import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.HashFunction;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
@@ -10,6 +9,7 @@ import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.nodes.BalancerSettings;
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.invocation.UsageException;
@@ -50,7 +50,7 @@ public final class PlacementChooser {
     private List<Caveat> thenCaveats = List.of();
     private @Nullable String keyField;
     private boolean assumed;
-private @Nullable String thenPolicy;
+    private @Nullable String thenPolicy;
 
     /** The placement of one group of nodes. It has settings if the algorithm is a configurable load balancer. */
     private record Choice(
@@ -139,7 +139,7 @@ private @Nullable String thenPolicy;
         if (same && algorithm != group.product()) {
             report(origin, group, first, false);
             thenCaveats = caveats;
-thenPolicy = assumed ? firstGroup.policy() : null;
+            thenPolicy = assumed ? firstGroup.policy() : null;
             if (algorithm == Algorithm.KAFKA
                     && group.members().size() < firstGroup.members().size()) {
                 warnings.add(origin + ": Kafka cannot remove partitions, so this change needs a new topic");
@@ -149,8 +149,9 @@ thenPolicy = assumed ? firstGroup.policy() : null;
         Choice next = choose(group, algorithm, same ? first.settings() : null);
         thenCaveats = caveats(origin, group, next);
         report(origin, group, next, !next.description().equals(first.description()));
-        thenPolicy = requested == null && group.otherBalancing() != null ? ControlCharacters.escape(group.policy()) : null;
-if (thenPolicy != null && !assumed && !isReport) {
+        thenPolicy =
+                requested == null && group.otherBalancing() != null ? ControlCharacters.escape(group.policy()) : null;
+        if (thenPolicy != null && !assumed && !isReport) {
             ambiguities.add(
                     origin + ": " + group.title() + " no longer hashes, so keys do not stay on one server. To see"
                             + " what hashing would do with its servers, add --algorithm " + algorithm);
@@ -158,8 +159,8 @@ if (thenPolicy != null && !assumed && !isReport) {
         String before = first.keyField();
         String after = next.keyField();
         if (before == null && assumed) {
-keyField = after;
-} else if (before != null && after != null && !before.equals(after)) {
+            keyField = after;
+        } else if (before != null && after != null && !before.equals(after)) {
             if (List.of("url", "target").containsAll(List.of(before, after))) {
                 // The URL is a part of the target, and each placement extracts what it hashes.
                 keyField = "target";
@@ -185,7 +186,8 @@ keyField = after;
             return List.of();
         }
         // With --algorithm, hashing replaces a policy such as least_conn, but an unknown setting may still apply.
-        Stream<Caveat> unknown = Stream.ofNullable(group.unmodelled()).map(reason -> new Caveat(group.title() + " uses " + reason));
+        Stream<Caveat> unknown =
+                Stream.ofNullable(group.unmodelled()).map(reason -> new Caveat(group.title() + " uses " + reason));
         return Stream.concat(group.caveats().stream(), unknown)
                 .map(caveat -> caveat.reworded(text -> ControlCharacters.escape(origin + ": " + text)))
                 .toList();
@@ -198,7 +200,8 @@ keyField = after;
                 first.description(),
                 settings,
                 first.placement(),
-                then, thenPolicy,
+                then,
+                thenPolicy,
                 notes.stream().map(ControlCharacters::escape).toList(),
                 Stream.concat(ambiguities.stream(), warnings.stream())
                         .map(ControlCharacters::escape)

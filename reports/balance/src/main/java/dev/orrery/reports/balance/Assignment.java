@@ -125,26 +125,28 @@ final class Assignment {
             next[key] = kept >= 0 ? kept : remaining.locate(hashes[key]);
         }
         Assignment after = new Assignment(subject, remaining, hashes, next, true);
-if (hasReplicas() && after.space == null && remaining.members().size() >= replication().count()) {
-after.replicas = replicasAmong(remaining, sameNode);
-}
-return after;
-}
+        if (hasReplicas()
+                && after.space == null
+                && remaining.members().size() >= replication().count()) {
+            after.replicas = replicasAmong(remaining, sameNode);
+        }
+        return after;
+    }
 
-/** Returns the replicas after a failure. Only the keys that lost a replica are placed again. */
-private int[] replicasAmong(Placement remaining, int[] sameNode) {
-int count = replication().count();
-int[] next = Arrays.stream(replicas()).map(node -> sameNode[node]).toArray();
-for (int replica = 0; replica < next.length; replica++) {
-if (next[replica] < 0) {
-int place = replica - replica % count;
-for (Member node : replication().nodes(remaining, hashes[replica / count])) {
-next[place++] = remaining.members().indexOf(node.name());
-}
-}
-}
-return next;
-}
+    /** Returns the replicas after a failure. Only the keys that lost a replica are placed again. */
+    private int[] replicasAmong(Placement remaining, int[] sameNode) {
+        int count = replication().count();
+        int[] next = Arrays.stream(replicas()).map(node -> sameNode[node]).toArray();
+        for (int replica = 0; replica < next.length; replica++) {
+            if (next[replica] < 0) {
+                int place = replica - replica % count;
+                for (Member node : replication().nodes(remaining, hashes[replica / count])) {
+                    next[place++] = remaining.members().indexOf(node.name());
+                }
+            }
+        }
+        return next;
+    }
 
     /** Places the keys of a server that refuses connections, but that stays on HAProxy's ring because it has no health check. */
     Assignment afterRedispatch(String failed) {

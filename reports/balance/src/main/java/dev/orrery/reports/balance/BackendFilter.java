@@ -1,12 +1,12 @@
 package dev.orrery.reports.balance;
 
-import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.log.LogField;
 import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.Memo;
 import dev.orrery.reports.log.RequestKind;
 import dev.orrery.reports.log.RequestReader;
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.NodeGroup.Reach;
 import dev.orrery.reports.text.Format;
@@ -133,14 +133,14 @@ final class BackendFilter {
 
     /** Returns the warnings that affect so many requests that the real load may be different. */
     List<Caveat> doubts() {
-List<Caveat> doubts = new ArrayList<>();
-warnings(kept / REQUESTS_PER_STRAY).forEach(warning -> doubts.add(new Caveat(warning)));
-if (keyless > kept / REQUESTS_PER_STRAY) {
-String doubt = "the load omits " + Format.count(keyless) + " of " + Format.count(kept, "request")
- + ", which have no key. To check only the requests with a key, filter the log";
-doubts.add(new Caveat(doubt, true));
-}
-return doubts;
+        List<Caveat> doubts = new ArrayList<>();
+        warnings(kept / REQUESTS_PER_STRAY).forEach(warning -> doubts.add(new Caveat(warning)));
+        if (keyless > kept / REQUESTS_PER_STRAY) {
+            String doubt = "the load omits " + Format.count(keyless) + " of " + Format.count(kept, "request")
+                    + ", which have no key. To check only the requests with a key, filter the log";
+            doubts.add(new Caveat(doubt, true));
+        }
+        return doubts;
     }
 
     List<String> warnings(long tolerated) {

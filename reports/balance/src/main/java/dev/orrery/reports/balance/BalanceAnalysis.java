@@ -52,12 +52,12 @@ public final class BalanceAnalysis {
     final Skew skew;
 
     /** The same for the whole keys. */
-final Skew wholeSkew;
+    final Skew wholeSkew;
 
-/** The nodes of the keys if all of each key is hashed; null unless there are groups. */
-final SettingSearch.@Nullable Change ungrouped;
+    /** The nodes of the keys if all of each key is hashed; null unless there are groups. */
+    final SettingSearch.@Nullable Change ungrouped;
 
-/** The same for the number of keys on each node. */
+    /** The same for the number of keys on each node. */
     final Skew idealKeys;
 
     final List<WhatIf> changes = new ArrayList<>();
@@ -96,25 +96,25 @@ final SettingSearch.@Nullable Change ungrouped;
         groups = keys.groupedBy(input.hashedPart());
         skew = Skew.of(groups, current.nodes());
         ungrouped = hasGroups() && !isKeyless && !input.assumed() ? SettingSearch.wholeKeys(input, current) : null;
-wholeSkew = ungrouped == null ? skew : Skew.of(keys, current.nodes());
-idealKeys = groups.size() == keys.requests() ? skew : Skew.ofKeys(groups.size(), current.nodes());
+        wholeSkew = ungrouped == null ? skew : Skew.of(keys, current.nodes());
+        idealKeys = groups.size() == keys.requests() ? skew : Skew.ofKeys(groups.size(), current.nodes());
         if (input.hashesThroughout()) {
-tryChanges();
-}
-tryFailures(rank ? (done, total) -> progress.report(done, 4 * total) : progress);
+            tryChanges();
+        }
+        tryFailures(rank ? (done, total) -> progress.report(done, 4 * total) : progress);
         ranking = rank && !input.assumed()
                 ? Ranking.of(current, input, idealKeys, (done, total) -> progress.report(total + 3 * done, 4 * total))
                 : null;
     }
 
     /** Returns the name of the load that the headline, the changes and the failures are about. */
-String mainLoad() {
-return current.hasReplicas() ? Threshold.REPLICAS : demand();
-}
+    String mainLoad() {
+        return current.hasReplicas() ? Threshold.REPLICAS : demand();
+    }
 
-Load mainLoad(WhatIf after) {
-return after.loads().getOrDefault(mainLoad(), after.movement().after().requests());
-}
+    Load mainLoad(WhatIf after) {
+        return after.loads().getOrDefault(mainLoad(), after.movement().after().requests());
+    }
 
     /** Returns the name of the load that reaches the owners of the keys. */
     String demand() {
@@ -173,15 +173,15 @@ return after.loads().getOrDefault(mainLoad(), after.movement().after().requests(
     }
 
     Assignment afterFailure(String name, List<String> nodes) {
-return input.rules().failover(name) == ProxyRules.Failover.REDISPATCHED
-? current.afterRedispatch(name)
-: current.afterFailure(input.placement().failing(nodes));
-}
+        return input.rules().failover(name) == ProxyRules.Failover.REDISPATCHED
+                ? current.afterRedispatch(name)
+                : current.afterFailure(input.placement().failing(nodes));
+    }
 
-private WhatIf failure(String name, List<String> nodes) {
-Assignment next = afterFailure(name, nodes);
-Movement owners = Movement.ofOwners(current, next);
-return new WhatIf(name, input.placement(), owners, owners, next.loads());
+    private WhatIf failure(String name, List<String> nodes) {
+        Assignment next = afterFailure(name, nodes);
+        Movement owners = Movement.ofOwners(current, next);
+        return new WhatIf(name, input.placement(), owners, owners, next.loads());
     }
 
     private void tryFailures(Progress progress) {
@@ -194,7 +194,7 @@ return new WhatIf(name, input.placement(), owners, owners, next.loads());
                 .toList();
         busiestFirst.stream().map(Member::name).filter(this::losesRequests).forEach(unprotected::add);
         if (nodes.size() == 1 || input.assumed()) {
-return;
+            return;
         }
         List<Map.Entry<String, List<String>>> groups = new ArrayList<>();
         busiestFirst.stream()
@@ -237,13 +237,16 @@ return;
 
     /** Returns the highest load after a failure, relative to the fair share that the node had before it. */
     double peak(WhatIf failure) {
-return mainLoad(failure).maxOverMean() * growth(failure);
-}
+        return mainLoad(failure).maxOverMean() * growth(failure);
+    }
 
-/** Returns the factor by which a failure raises the fair share of the remaining nodes. */
-double growth(WhatIf failure) {
-return current.nodes().weight() / failure.movement().after().nodes().weight() * mainLoad(failure).total() / load(mainLoad()).total();
-}
+    /** Returns the factor by which a failure raises the fair share of the remaining nodes. */
+    double growth(WhatIf failure) {
+        return current.nodes().weight()
+                / failure.movement().after().nodes().weight()
+                * mainLoad(failure).total()
+                / load(mainLoad()).total();
+    }
 
     private static void attempt(Supplier<WhatIf> whatIf, List<WhatIf> results, List<String> reasons) {
         try {

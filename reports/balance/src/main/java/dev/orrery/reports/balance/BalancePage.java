@@ -1,6 +1,5 @@
 package dev.orrery.reports.balance;
 
-import org.jspecify.annotations.Nullable;
 import static dev.orrery.reports.text.Format.percent;
 import static dev.orrery.reports.text.Format.times;
 
@@ -8,10 +7,10 @@ import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
-import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.version.Version;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The HTML report: conclusions first, then the evidence, and the inputs last. */
 final class BalancePage {
@@ -26,10 +25,10 @@ final class BalancePage {
     private final BalancePlots plots;
 
     private final List<Plot> ofRing;
-private final @Nullable Plot ofHits;
+    private final @Nullable Plot ofHits;
 
     BalancePage(BalanceReport report, BalanceAnalysis analysis, List<Plot> ofRing, @Nullable Plot ofHits) {
-this.ofHits = ofHits;
+        this.ofHits = ofHits;
         this.ofRing = ofRing;
         this.report = report;
         this.analysis = analysis;
@@ -49,23 +48,23 @@ this.ofHits = ofHits;
             report.verdicts().forEach(verdict -> page.check(report.verdict(verdict), verdict.text()));
         }
         List<String> headlines = report.headlines();
-page.headline(headlines.get(0));
-if (headlines.size() > 1) {
-page.paragraph(String.join(" ", headlines.subList(1, headlines.size())));
-}
-if (simulation == null) {
-recommendation();
-}
-if (ofHits != null) {
-hitRates(ofHits);
-}
-if (simulation != null) {
-simulation(simulation);
-}
-if (simulation == null && report.observed != null) {
-observed(report.observed);
-} else if (report.placesKeys()) {
-summary();
+        page.headline(headlines.get(0));
+        if (headlines.size() > 1) {
+            page.paragraph(String.join(" ", headlines.subList(1, headlines.size())));
+        }
+        if (simulation == null) {
+            recommendation();
+        }
+        if (ofHits != null) {
+            hitRates(ofHits);
+        }
+        if (simulation != null) {
+            simulation(simulation);
+        }
+        if (simulation == null && report.observed != null) {
+            observed(report.observed);
+        } else if (report.placesKeys()) {
+            summary();
             load();
             ring();
             hotKeys();
@@ -83,23 +82,28 @@ summary();
     }
 
     private void recommendation() {
-page.markup().open("p").element("strong", "Recommendation: ").text(report.recommendation()).close();
-}
+        page.markup()
+                .open("p")
+                .element("strong", "Recommendation: ")
+                .text(report.recommendation())
+                .close();
+    }
 
-private void hitRates(Plot plot) {
-page.lead("hit-rate", "Hit rate");
-page.chart(plot);
-report.hitRates().forEach(page::table);
-page.note("The origin load is the number of misses, divided by the present number. 'Directly after' is the moment before any cache has refilled.");
-page.note("In this replay, " + String.join("; ", report.cacheModel()) + ".");
-}
+    private void hitRates(Plot plot) {
+        page.lead("hit-rate", "Hit rate");
+        page.chart(plot);
+        report.hitRates().forEach(page::table);
+        page.note(
+                "The origin load is the number of misses, divided by the present number. 'Directly after' is the moment before any cache has refilled.");
+        page.note("In this replay, " + String.join("; ", report.cacheModel()) + ".");
+    }
 
-private void observed(ObservedLoad observed) {
-if (ofHits != null) {
-page.section("logged", "Logged load");
-page.table(observed.sheet().table(Integer.MAX_VALUE));
-return;
-}
+    private void observed(ObservedLoad observed) {
+        if (ofHits != null) {
+            page.section("logged", "Logged load");
+            page.table(observed.sheet().table(Integer.MAX_VALUE));
+            return;
+        }
         page.tile(
                 "requests, max/mean",
                 times(observed.load().maxOverMean()),
@@ -110,7 +114,7 @@ return;
     }
 
     private void simulation(SimulationReport simulation) {
-        
+
         simulation.keyNumbers().forEach((name, value) -> page.tile(name, value, "with your policy"));
         page.lead("simulation", "Predictions");
         page.table(simulation.table());
@@ -131,12 +135,12 @@ return;
 
     private void summary() {
         if (report.simulation() != null || ofHits != null) {
-page.section("summary", "Balance");
-page.paragraph(findings.balance(!report.origin().uncertainties().isEmpty()));
-}
-if (report.simulation() != null) {
-recommendation();
-}
+            page.section("summary", "Balance");
+            page.paragraph(findings.balance(!report.origin().uncertainties().isEmpty()));
+        }
+        if (report.simulation() != null) {
+            recommendation();
+        }
         findings.otherImbalances().forEach(page::paragraph);
         findings.method().ifPresent(method -> page.note("Computed with " + method + "."));
         analysis.loads.forEach((name, load) -> page.tile(
@@ -152,9 +156,7 @@ recommendation();
         analysis.failures.stream()
                 .findFirst()
                 .ifPresent(worst -> page.tile(
-                        "peak load in a failure",
-                        times(analysis.peak(worst)),
-                        "if " + worst.name() + " fails"));
+                        "peak load in a failure", times(analysis.peak(worst)), "if " + worst.name() + " fails"));
     }
 
     private void load() {
@@ -189,9 +191,9 @@ recommendation();
     }
 
     private void changes() {
-if (!analysis.input.hashesThroughout()) {
-return;
-}
+        if (!analysis.input.hashesThroughout()) {
+            return;
+        }
         page.section("changes", "Node changes");
         page.note(
                 "A moved key means a cache miss or data to copy. A placement that gives a node less than its fair share can"

@@ -81,7 +81,8 @@ record BalancePlots(BalanceAnalysis analysis) {
             List<Integer> shown = shown(left, after);
             return new BarPlot(
                     "failure",
-                    (analysis.current.hasReplicas() ? "Replica" : analysis.isKeyless ? "Key" : "Request") + " load if " + worst.name() + " fails" + limited(left),
+                    (analysis.current.hasReplicas() ? "Replica" : analysis.isKeyless ? "Key" : "Request") + " load if "
+                            + worst.name() + " fails" + limited(left),
                     Axis.linear("load (1 = fair share before the failure)"),
                     names(left, shown),
                     List.of(

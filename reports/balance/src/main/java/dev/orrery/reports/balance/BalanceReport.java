@@ -1,9 +1,9 @@
 package dev.orrery.reports.balance;
 
-import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.chart.PlotFiles;
 import dev.orrery.reports.document.JsonText;
 import dev.orrery.reports.figure.Figure;
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.folder.Draft;
@@ -62,10 +62,10 @@ public final class BalanceReport {
     private final @Nullable SimulationReport simulation;
     final @Nullable ObservedLoad observed;
 
-/** Null without a cache size, or if the input is in doubt. */
-final @Nullable HitRateReport hits;
+    /** Null without a cache size, or if the input is in doubt. */
+    final @Nullable HitRateReport hits;
 
-private final boolean withholdsHits;
+    private final boolean withholdsHits;
 
     /**
      * Checks the thresholds and works out a recommendation.
@@ -77,9 +77,10 @@ private final boolean withholdsHits;
             List<Threshold> thresholds,
             Origin origin,
             @Nullable SimulationReport simulation,
-            @Nullable ObservedLoad observed, @Nullable HitRates hitRates) {
-withholdsHits = hitRates != null && !origin.uncertainties().isEmpty();
-hits = hitRates == null || withholdsHits ? null : new HitRateReport(hitRates);
+            @Nullable ObservedLoad observed,
+            @Nullable HitRates hitRates) {
+        withholdsHits = hitRates != null && !origin.uncertainties().isEmpty();
+        hits = hitRates == null || withholdsHits ? null : new HitRateReport(hitRates);
         this.observed = observed;
         this.simulation = simulation;
         this.analysis = analysis;
@@ -89,36 +90,47 @@ hits = hitRates == null || withholdsHits ? null : new HitRateReport(hitRates);
         thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis, observed, hitRates, withholdsHits)));
         goals = new Goals(analysis, thresholds);
         recommendation = advice();
-}
+    }
 
-private String advice() {
-if (!origin.doubts().isEmpty() || (withholdsHits && !analysis.input.hashesThroughout())) {
-return "Resolve the warning about the input first, because the real servers may have another load.";
-}
-return Optional.ofNullable(hits).flatMap(HitRateReport::advice).orElseGet(() -> analysis.input.hashesThroughout()
-? Recommendation.of(analysis, goals, verdicts, !origin.caveats().isEmpty())
-: simulation != null ? String.join(" ", simulation.headlines())
-: "Add --simulate to see the headroom, and to compare policies with a slow or dead server. If the servers are caches, add --cache-size.");
-}
+    private String advice() {
+        if (!origin.doubts().isEmpty() || (withholdsHits && !analysis.input.hashesThroughout())) {
+            return "Resolve the warning about the input first, because the real servers may have another load.";
+        }
+        return Optional.ofNullable(hits)
+                .flatMap(HitRateReport::advice)
+                .orElseGet(
+                        () -> analysis.input.hashesThroughout()
+                                ? Recommendation.of(
+                                        analysis,
+                                        goals,
+                                        verdicts,
+                                        !origin.caveats().isEmpty())
+                                : simulation != null
+                                        ? String.join(" ", simulation.headlines())
+                                        : "Add --simulate to see the headroom, and to compare policies with a slow or dead server. If the servers are caches, add --cache-size.");
+    }
 
-/** Returns whether each key has a node, without which the report has no tables of keys. */
-public boolean placesKeys() {
-return !analysis.input.assumed();
-}
+    /** Returns whether each key has a node, without which the report has no tables of keys. */
+    public boolean placesKeys() {
+        return !analysis.input.assumed();
+    }
 
-/** Returns how the caches were modelled; empty without hit rates. */
-public List<String> cacheModel() {
-return hits == null ? List.of() : hits.method();
-}
+    /** Returns how the caches were modelled; empty without hit rates. */
+    public List<String> cacheModel() {
+        return hits == null ? List.of() : hits.method();
+    }
 
-/** Returns the tables of hit rates that have rows. */
-public List<Table> hitRates() {
-return hitSheets().stream().filter(sheet -> sheet.size() > 0).map(sheet -> sheet.table(Integer.MAX_VALUE)).toList();
-}
+    /** Returns the tables of hit rates that have rows. */
+    public List<Table> hitRates() {
+        return hitSheets().stream()
+                .filter(sheet -> sheet.size() > 0)
+                .map(sheet -> sheet.table(Integer.MAX_VALUE))
+                .toList();
+    }
 
-private List<Sheet<?>> hitSheets() {
-return hits == null ? List.of() : List.of(hits.policies(), hits.effects());
-}
+    private List<Sheet<?>> hitSheets() {
+        return hits == null ? List.of() : List.of(hits.policies(), hits.effects());
+    }
 
     /** Returns what was detected in the input, and how a report without keys was computed. */
     public List<String> notes() {
@@ -147,20 +159,20 @@ return hits == null ? List.of() : List.of(hits.policies(), hits.effects());
     }
 
     /** Returns the main results: any hit rates, and then the simulation or the load. */
-public List<String> headlines() {
-List<String> lines = new ArrayList<>(hits == null ? List.of() : hits.headlines());
-if (withholdsHits) {
-lines.add("The hit rate is unknown, because of the input: " + uncertainty() + ".");
-}
-if (simulation != null) {
-lines.addAll(simulation.headlines());
-} else if (observed != null) {
-lines.add(observed.headline());
-} else if (placesKeys()) {
-lines.add(findings.balance(!origin.uncertainties().isEmpty()));
-}
-return lines;
-}
+    public List<String> headlines() {
+        List<String> lines = new ArrayList<>(hits == null ? List.of() : hits.headlines());
+        if (withholdsHits) {
+            lines.add("The hit rate is unknown, because of the input: " + uncertainty() + ".");
+        }
+        if (simulation != null) {
+            lines.addAll(simulation.headlines());
+        } else if (observed != null) {
+            lines.add(observed.headline());
+        } else if (placesKeys()) {
+            lines.add(findings.balance(!origin.uncertainties().isEmpty()));
+        }
+        return lines;
+    }
 
     /** Returns the words that qualify the verdict if it is about no real keys, or about hashing that the nodes do not use. */
     public String qualifier() {
@@ -197,8 +209,13 @@ return lines;
 
     /** Returns the reason for an inconclusive verdict. */
     public String uncertainty() {
-        return origin.uncertainties().stream().map(Caveat::text).findFirst()
-                .orElse(analysis.isKeyless ? "a result is too close to its limit to decide with generated keys: add --keys" : "the warm-up did not fill the caches, so the real hit rate may meet its limit: use a longer log");
+        return origin.uncertainties().stream()
+                .map(Caveat::text)
+                .findFirst()
+                .orElse(
+                        analysis.isKeyless
+                                ? "a result is too close to its limit to decide with generated keys: add --keys"
+                                : "the warm-up did not fill the caches, so the real hit rate may meet its limit: use a longer log");
     }
 
     /** Returns the logged load of servers that do not hash, or null. It replaces the hypothetical placement. */
@@ -265,9 +282,11 @@ return lines;
         json.put("doubts", origin.uncertainties().stream().map(Caveat::text).toList());
         json.put("observed", observed == null ? null : observed.sheet().json());
         json.put("hitRates", hits == null ? null : hits.policies().json());
-json.put("hitRateChanges", hits == null ? null : hits.effects().json());
-json.put("simulation", simulation == null ? null : simulation.json());
-        json.put("assumptions", Stream.concat(assumptions().stream(), cacheModel().stream()).toList());
+        json.put("hitRateChanges", hits == null ? null : hits.effects().json());
+        json.put("simulation", simulation == null ? null : simulation.json());
+        json.put(
+                "assumptions",
+                Stream.concat(assumptions().stream(), cacheModel().stream()).toList());
         json.put("notes", notes());
         json.put("warnings", origin.warnings());
         return JsonText.of(json);
@@ -322,7 +341,10 @@ json.put("simulation", simulation == null ? null : simulation.json());
                         "moves",
                         "replica-moves",
                         "failures",
-                        "failover", "algorithms", "hit-rates", "hit-rate-changes")
+                        "failover",
+                        "algorithms",
+                        "hit-rates",
+                        "hit-rate-changes")
                 .map(name -> name + ".csv");
         Draft.check(
                 directory,
@@ -339,10 +361,18 @@ json.put("simulation", simulation == null ? null : simulation.json());
     public Path write(Path directory, boolean charts) throws FolderException {
         try (Draft draft = Draft.begin(directory, OutputKind.BALANCE)) {
             List<Sheet<?>> sheets = new ArrayList<>(hitSheets());
-if (placesKeys()) {
-sheets.addAll(List.of(tables.nodes(Integer.MAX_VALUE), tables.balance(), tables.hotKeys(), tables.changes(), tables.transfers("moves", "change", analysis.changes), tables.failures(), tables.transfers("failover", "failed", analysis.failures), tables.algorithms()));
-}
-for (Sheet<?> sheet : sheets) {
+            if (placesKeys()) {
+                sheets.addAll(List.of(
+                        tables.nodes(Integer.MAX_VALUE),
+                        tables.balance(),
+                        tables.hotKeys(),
+                        tables.changes(),
+                        tables.transfers("moves", "change", analysis.changes),
+                        tables.failures(),
+                        tables.transfers("failover", "failed", analysis.failures),
+                        tables.algorithms()));
+            }
+            for (Sheet<?> sheet : sheets) {
                 draft.write(sheet.name() + ".csv", sheet.csv());
             }
             if (analysis.current.hasReplicas()) {
@@ -358,10 +388,10 @@ for (Sheet<?> sheet : sheets) {
                             .flatMap(Optional::stream)
                             .toList();
             Optional<Plot> ofHits = Optional.ofNullable(hits).map(HitRateReport::plot);
-draft.write(RunFolder.REPORT, new BalancePage(this, analysis, ofRing, ofHits.orElse(null)).html());
-List<Plot> plots = new ArrayList<>(placesKeys() ? new BalancePlots(analysis).all() : List.of());
-plots.addAll(ofRing);
-ofHits.ifPresent(plots::add);
+            draft.write(RunFolder.REPORT, new BalancePage(this, analysis, ofRing, ofHits.orElse(null)).html());
+            List<Plot> plots = new ArrayList<>(placesKeys() ? new BalancePlots(analysis).all() : List.of());
+            plots.addAll(ofRing);
+            ofHits.ifPresent(plots::add);
             if (simulation != null) {
                 draft.write("simulation.csv", simulation.sheet().csv());
                 draft.write(ProxyScenario.FILE, simulation.scenario());

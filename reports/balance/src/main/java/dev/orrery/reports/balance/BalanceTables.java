@@ -176,7 +176,11 @@ record BalanceTables(BalanceAnalysis analysis) {
                         "most loaded after",
                         TEXT,
                         failure -> analysis.mainLoad(failure).mostLoaded())
-                .column("peakLoad", analysis.current.hasReplicas() ? "its replica load" : "its load", RATIO, analysis::peak);
+                .column(
+                        "peakLoad",
+                        analysis.current.hasReplicas() ? "its replica load" : "its load",
+                        RATIO,
+                        analysis::peak);
     }
 
     Sheet<String> unprotected() {

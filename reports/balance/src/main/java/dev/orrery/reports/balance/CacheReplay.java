@@ -45,8 +45,12 @@ final class CacheReplay {
         this.trace = trace;
         this.sizes = sizes;
         this.asked = asked;
-        int nodes = 1 + IntStream.concat(Arrays.stream(served), Arrays.stream(asked)).max().orElseThrow();
-        IntStream.Builder[] byNode = Stream.generate(IntStream::builder).limit(nodes).toArray(IntStream.Builder[]::new);
+        int nodes = 1
+                + IntStream.concat(Arrays.stream(served), Arrays.stream(asked))
+                        .max()
+                        .orElseThrow();
+        IntStream.Builder[] byNode =
+                Stream.generate(IntStream::builder).limit(nodes).toArray(IntStream.Builder[]::new);
         for (int request = 0; request < served.length; request++) {
             byNode[served[request]].add(request);
             if (asked[request] != served[request]) {

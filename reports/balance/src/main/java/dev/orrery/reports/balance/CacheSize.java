@@ -16,7 +16,9 @@ public record CacheSize(long amount, boolean isBytes) {
         boolean isBytes = text.matches("\\d{1,18} ?[A-Za-z]+");
         long amount = isBytes ? Sizes.parse(text) : text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
         if (amount < 1 || amount > MAX) {
-            throw new IllegalArgumentException("--cache-size must be a number of keys, such as 10000, or a size from 1B to 1024TiB, such as 64MiB, not '" + text + "'");
+            throw new IllegalArgumentException(
+                    "--cache-size must be a number of keys, such as 10000, or a size from 1B to 1024TiB, such as 64MiB, not '"
+                            + text + "'");
         }
         return new CacheSize(amount, isBytes);
     }

@@ -1,7 +1,5 @@
 package dev.orrery.reports.balance;
 
-import dev.orrery.sim.history.ControlCharacters;
-import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
@@ -9,9 +7,11 @@ import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.reports.nodes.BalancerSettings;
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.sim.history.ControlCharacters;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -43,7 +43,7 @@ public record ChosenPlacement(
         @Nullable BalancerSettings settings,
         Placement placement,
         @Nullable Placement then,
-@Nullable String thenPolicy,
+        @Nullable String thenPolicy,
         List<String> notes,
         List<String> warnings,
         List<Caveat> caveats,
@@ -90,23 +90,24 @@ public record ChosenPlacement(
     }
 
     /** Returns whether each key has a node, now and after a planned change. */
-public boolean hashesThroughout() {
-return !assumed && thenPolicy == null;
-}
+    public boolean hashesThroughout() {
+        return !assumed && thenPolicy == null;
+    }
 
-/** Returns the present policy or algorithm in words. */
-String policy() {
-return assumed ? ControlCharacters.escape(group.policy()) : description;
-}
+    /** Returns the present policy or algorithm in words. */
+    String policy() {
+        return assumed ? ControlCharacters.escape(group.policy()) : description;
+    }
 
-/** Returns the same choice for other nodes. */
+    /** Returns the same choice for other nodes. */
     ChosenPlacement with(Placement other) {
         return new ChosenPlacement(
                 algorithm,
                 description,
                 settings,
                 other,
-                then, thenPolicy,
+                then,
+                thenPolicy,
                 notes,
                 warnings,
                 caveats,

@@ -46,10 +46,11 @@ record Findings(BalanceAnalysis analysis) {
     List<String> otherImbalances() {
         List<String> lines = new ArrayList<>();
         Load first = analysis.load(analysis.demand());
-if (first.maxOverMean() > 1.1 * analysis.load(analysis.mainLoad()).maxOverMean()) {
-lines.add("First nodes are more uneven than replicas: " + first.mostLoaded() + " gets " + times(first.maxOverMean()) + " its fair share of " + analysis.demand() + ".");
-}
-Load bytes = analysis.usage().bytes();
+        if (first.maxOverMean() > 1.1 * analysis.load(analysis.mainLoad()).maxOverMean()) {
+            lines.add("First nodes are more uneven than replicas: " + first.mostLoaded() + " gets "
+                    + times(first.maxOverMean()) + " its fair share of " + analysis.demand() + ".");
+        }
+        Load bytes = analysis.usage().bytes();
         if (bytes.maxOverMean() > 1.1 * analysis.usage().requests().maxOverMean()) {
             lines.add("Bytes are more uneven than requests: " + bytes.mostLoaded() + " transfers "
                     + times(bytes.maxOverMean()) + " its fair share.");
@@ -69,8 +70,8 @@ Load bytes = analysis.usage().bytes();
         }
         KeyCounts keys = analysis.groups;
         Skew skew = analysis.skew;
-SettingSearch.Change whole = analysis.ungrouped;
-double floor = analysis.wholeSkew.floor();
+        SettingSearch.Change whole = analysis.ungrouped;
+        double floor = analysis.wholeSkew.floor();
         int hottest = keys.hottest(1)[0];
         return List.of(
                 keys.requests(hottest) == 1
@@ -83,9 +84,17 @@ double floor = analysis.wholeSkew.floor();
                                 + percent((double) keys.requests(hottest) / keys.requests()) + " of all requests.",
                 "With these keys, even an ideal hash function gives " + times(skew.low()) + " to " + times(skew.high())
                         + " (90% of trials).",
-                (whole == null ? "" : "Hashing the whole keys gives " + times(whole.result().usage().requests().maxOverMean()) + ". ")
-+ (floor > 1.005 ? "No algorithm can get below " + times(floor) + ", so " + percent(unavoidable()) + " of the excess load is unavoidable."
-: "Every key fits within the largest fair share, so the lower bound for any placement is 1.00x."));
+                (whole == null
+                                ? ""
+                                : "Hashing the whole keys gives "
+                                        + times(whole.result()
+                                                .usage()
+                                                .requests()
+                                                .maxOverMean()) + ". ")
+                        + (floor > 1.005
+                                ? "No algorithm can get below " + times(floor) + ", so " + percent(unavoidable())
+                                        + " of the excess load is unavoidable."
+                                : "Every key fits within the largest fair share, so the lower bound for any placement is 1.00x."));
     }
 
     List<String> changes() {
@@ -152,10 +161,10 @@ double floor = analysis.wholeSkew.floor();
             Optional<WhatIf> worst = analysis.failures.stream()
                     .filter(failure -> (analysis.current.nodes().indexOf(failure.name()) >= 0) == isNode)
                     .findFirst();
-            worst.ifPresent(
-                    failure -> lines.add("Worst " + (isNode ? "node" : "zone") + " failure: without " + failure.name()
-                            + ", " + analysis.mainLoad(failure).mostLoaded() + " gets "
-                            + times(analysis.peak(failure)) + " its current fair share of " + analysis.mainLoad() + "."));
+            worst.ifPresent(failure -> lines.add("Worst " + (isNode ? "node" : "zone") + " failure: without "
+                    + failure.name()
+                    + ", " + analysis.mainLoad(failure).mostLoaded() + " gets "
+                    + times(analysis.peak(failure)) + " its current fair share of " + analysis.mainLoad() + "."));
         }
         List<String> backups = analysis.input.rules().backups();
         if (!backups.isEmpty()) {

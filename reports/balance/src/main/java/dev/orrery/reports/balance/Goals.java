@@ -46,7 +46,8 @@ final class Goals {
         return all.keySet().stream()
                 .filter(load -> value(loads, load) > limit(load))
                 .max(Comparator.<String, Boolean>comparing(asked::containsKey)
-                        .thenComparing(analysis.mainLoad()::equals).thenComparingDouble(load -> value(loads, load)));
+                        .thenComparing(analysis.mainLoad()::equals)
+                        .thenComparingDouble(load -> value(loads, load)));
     }
 
     /** Returns the max/mean that a good placement rarely exceeds with these keys. */

@@ -28,11 +28,14 @@ record HitRateReport(HitRates rates) {
 
     /** Returns the hit rate, and the cost of the planned change and of the failure. */
     List<String> headlines() {
-        Policy other = rates.policies.get(rates.hashing.equals(rates.yours) ? 1 : rates.policies.indexOf(rates.hashing));
-        List<String> lines = new ArrayList<>(List.of("With " + rates.size + " per cache, the hit rate is " + words(rates.yours.result())
-                + ". With " + other.name() + ", it would be " + words(other.result()) + "."));
+        Policy other =
+                rates.policies.get(rates.hashing.equals(rates.yours) ? 1 : rates.policies.indexOf(rates.hashing));
+        List<String> lines = new ArrayList<>(
+                List.of("With " + rates.size + " per cache, the hit rate is " + words(rates.yours.result()) + ". With "
+                        + other.name() + ", it would be " + words(other.result()) + "."));
         rates.effects.stream()
-                .filter(effect -> rates.analysis.input.then() != null || effect.equals(rates.effects.get(rates.effects.size() - 1)))
+                .filter(effect -> rates.analysis.input.then() != null
+                        || effect.equals(rates.effects.get(rates.effects.size() - 1)))
                 .forEach(effect -> lines.add(cost(effect)));
         return lines;
     }
@@ -40,9 +43,11 @@ record HitRateReport(HitRates rates) {
     private String cost(Effect effect) {
         Double first = origin(effect.directly());
         Double later = origin(effect.warm());
-        return "After '" + effect.name() + "', " + (first == null || later == null
-                ? "the hit rate is " + words(effect.directly()) + " at first, and " + words(effect.warm())
-                : "the origin gets " + times(first) + " its requests at first, and " + times(later)) + " once the caches are warm.";
+        return "After '" + effect.name() + "', "
+                + (first == null || later == null
+                        ? "the hit rate is " + words(effect.directly()) + " at first, and " + words(effect.warm())
+                        : "the origin gets " + times(first) + " its requests at first, and " + times(later))
+                + " once the caches are warm.";
     }
 
     /** Returns the advice to hash, if that clearly raises the hit rate, or else to use a log that can show it. */
@@ -50,20 +55,28 @@ record HitRateReport(HitRates rates) {
         Result now = rates.yours.result();
         Result hashed = rates.hashing.result();
         if (hashed.hitRate() >= now.upperBound() + CLEAR_GAIN) {
-            return Optional.of("Hash the " + (rates.trace.hasOtherEntries() ? "URL" : "key") + ", which raises the hit rate from " + words(now) + " to " + words(hashed)
-                    + ". The busiest node then gets " + times(Objects.requireNonNull(rates.hashing.load()).maxOverMean()) + " its fair share of requests.");
+            return Optional.of(
+                    "Hash the " + (rates.trace.hasOtherEntries() ? "URL" : "key") + ", which raises the hit rate from "
+                            + words(now) + " to " + words(hashed) + ". The busiest node then gets "
+                            + times(Objects.requireNonNull(rates.hashing.load()).maxOverMean())
+                            + " its fair share of requests.");
         }
-        return Optional.of(now.isLowerBound() || hashed.isLowerBound()
-                        ? "Use a longer log, because this one does not fill the caches."
-                        : "Hashing raises the hit rate by less than " + Math.round(100 * CLEAR_GAIN) + " percentage points, so these caches do not need it.")
+        return Optional.of(
+                        now.isLowerBound() || hashed.isLowerBound()
+                                ? "Use a longer log, because this one does not fill the caches."
+                                : "Hashing raises the hit rate by less than " + Math.round(100 * CLEAR_GAIN)
+                                        + " percentage points, so these caches do not need it.")
                 .filter(unused -> !rates.analysis.input.hashesThroughout());
     }
 
     /** Returns how the caches and their cold start were modelled. */
     List<String> method() {
         List<String> lines = new ArrayList<>();
-        lines.add("the first " + Format.count(CacheReplay.warmUp(rates.trace), "request") + " warm the caches, and the other " + Format.count(rates.yours.result().requests()) + " are measured");
-        lines.add("each node has an LRU cache of " + rates.size + (rates.trace.hasOtherEntries() ? " by URL" : "") + "; entries never expire, and are not copied when nodes change");
+        lines.add("the first " + Format.count(CacheReplay.warmUp(rates.trace), "request")
+                + " warm the caches, and the other "
+                + Format.count(rates.yours.result().requests()) + " are measured");
+        lines.add("each node has an LRU cache of " + rates.size + (rates.trace.hasOtherEntries() ? " by URL" : "")
+                + "; entries never expire, and are not copied when nodes change");
         if (rates.analysis.input.assumed() && !rates.yours.name().equals(HitRates.ROUND_ROBIN)) {
             lines.add(rates.yours.name() + " ignores the key, and is replayed as round robin");
         }
@@ -76,13 +89,21 @@ record HitRateReport(HitRates rates) {
     Sheet<Policy> policies() {
         return new Sheet<>("hit-rates", rates.policies)
                 .column("policy", "policy", Kind.TEXT, Policy::name)
-                .column("note", "note", Kind.TEXT, policy -> policy.equals(rates.yours) && rates.analysis.input.isConfigured() ? "yours" : "")
+                .column(
+                        "note",
+                        "note",
+                        Kind.TEXT,
+                        policy -> policy.equals(rates.yours) && rates.analysis.input.isConfigured() ? "yours" : "")
                 .text("hit rate", policy -> cell(policy.result()))
                 .raw("hitRate", policy -> policy.result().hitRate())
                 .raw("upperBound", policy -> policy.result().upperBound())
                 .raw("misses", policy -> policy.result().misses())
                 .column("originLoad", "origin load", Kind.RATIO, policy -> origin(policy.result()))
-                .column("maxOverMean", "requests max/mean", Kind.RATIO, policy -> policy.load() == null ? null : policy.load().maxOverMean());
+                .column(
+                        "maxOverMean",
+                        "requests max/mean",
+                        Kind.RATIO,
+                        policy -> policy.load() == null ? null : policy.load().maxOverMean());
     }
 
     Sheet<Effect> effects() {
@@ -102,7 +123,9 @@ record HitRateReport(HitRates rates) {
     /** Returns the misses as a multiple of the present misses; null if either is unknown. */
     private @Nullable Double origin(Result result) {
         Result now = rates.yours.result();
-        return now.misses() == 0 || now.isLowerBound() || result.isLowerBound() ? null : (Double) ((double) result.misses() / now.misses());
+        return now.misses() == 0 || now.isLowerBound() || result.isLowerBound()
+                ? null
+                : (Double) ((double) result.misses() / now.misses());
     }
 
     private static String cell(Result result) {
@@ -117,7 +140,10 @@ record HitRateReport(HitRates rates) {
     Plot plot() {
         long own = rates.size.amount();
         double unit = rates.size.isBytes() ? 1e6 : 1;
-        long[] sizes = IntStream.rangeClosed(-4, 4).mapToLong(step -> Math.max(1, Math.round(Math.scalb((double) own, step)))).distinct().toArray();
+        long[] sizes = IntStream.rangeClosed(-4, 4)
+                .mapToLong(step -> Math.max(1, Math.round(Math.scalb((double) own, step))))
+                .distinct()
+                .toArray();
         List<Line> lines = new ArrayList<>();
         for (Policy policy : rates.policies) {
             List<Point> points = new ArrayList<>();
@@ -129,11 +155,19 @@ record HitRateReport(HitRates rates) {
             }
             lines.add(new Line(policy.name(), Stroke.MEASURED, points.subList(0, exact)));
             if (exact < points.size()) {
-                lines.add(new Line("lower bound", Stroke.EXPECTED, points.subList(Math.max(0, exact - 1), points.size())));
+                lines.add(new Line(
+                        "lower bound", Stroke.EXPECTED, points.subList(Math.max(0, exact - 1), points.size())));
             }
         }
-        lines.add(new Line("your size: " + rates.size, Stroke.LINE, List.of(new Point(own / unit, 0), new Point(own / unit, 100))));
-        return new LinePlot("hit-rate", "Hit rate by the size of each node's cache",
-                Axis.logarithmic(rates.size.isBytes() ? "MB per cache" : "keys per cache"), Axis.linear("hit rate (%)"), lines);
+        lines.add(new Line(
+                "your size: " + rates.size,
+                Stroke.LINE,
+                List.of(new Point(own / unit, 0), new Point(own / unit, 100))));
+        return new LinePlot(
+                "hit-rate",
+                "Hit rate by the size of each node's cache",
+                Axis.logarithmic(rates.size.isBytes() ? "MB per cache" : "keys per cache"),
+                Axis.linear("hit rate (%)"),
+                lines);
     }
 }

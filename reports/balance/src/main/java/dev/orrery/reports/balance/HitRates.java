@@ -68,9 +68,12 @@ public final class HitRates {
         route = input.assumed() ? inTurn(nodes) : byKey(analysis.current);
         yours = policy(input.policy(), route);
         Policy inTurn = yours.name.equals(ROUND_ROBIN) ? yours : policy(ROUND_ROBIN, inTurn(nodes));
-        hashing = trace.hasOtherEntries() ? policy("hashing the URL", byEntry()) : input.assumed() ? policy("hashing", byKey(analysis.current)) : yours;
+        hashing = trace.hasOtherEntries()
+                ? policy("hashing the URL", byEntry())
+                : input.assumed() ? policy("hashing", byKey(analysis.current)) : yours;
         CacheReplay single = replay(new int[trace.size()]);
-        LongFunction<Result> shared = each -> single.run(Math.min(each, Long.MAX_VALUE / 2 / nodes.size()) * nodes.size());
+        LongFunction<Result> shared =
+                each -> single.run(Math.min(each, Long.MAX_VALUE / 2 / nodes.size()) * nodes.size());
         Policy reference = new Policy("one cache of the total size", shared.apply(size.amount()), null, shared);
         policies = Stream.of(yours, inTurn, hashing, reference).distinct().toList();
         tryChanges(input);
@@ -81,15 +84,18 @@ public final class HitRates {
         ChosenPlacement input = analysis.input;
         for (String policy : new String[] {input.assumed() ? input.policy() : null, input.thenPolicy()}) {
             if (policy != null && !SPREADING.contains(policy)) {
-                throw new IllegalArgumentException("--cache-size cannot replay " + policy + ". To see what hashing would do, add --algorithm " + input.algorithm());
+                throw new IllegalArgumentException("--cache-size cannot replay " + policy
+                        + ". To see what hashing would do, add --algorithm " + input.algorithm());
             }
         }
         if (trace.size() != analysis.keys.requests()) {
-            throw new IllegalArgumentException("--cache-size needs the requests in their order, but this file has counts; use a log, or a list with a line for each request");
+            throw new IllegalArgumentException(
+                    "--cache-size needs the requests in their order, but this file has counts; use a log, or a list with a line for each request");
         }
         long[] all = trace.entrySizes(size, analysis.keys);
         if (Arrays.stream(all).allMatch(bytes -> bytes == 0)) {
-            throw new IllegalArgumentException("the key file has no sizes; give --cache-size a number of keys, or specify their column with --bytes-field");
+            throw new IllegalArgumentException(
+                    "the key file has no sizes; give --cache-size a number of keys, or specify their column with --bytes-field");
         }
         return all;
     }
@@ -112,7 +118,11 @@ public final class HitRates {
             String policy = input.thenPolicy();
             boolean isSame = Objects.equals(policy, input.assumed() ? yours.name : null);
             String step = "switch to " + Objects.requireNonNullElse(policy, "hashing");
-            measure(isSame ? change.name() : nodes.list().equals(then.members().list()) ? step : step + ", " + change.name(), policy == null ? byKey(then) : inTurn(then.members()));
+            measure(
+                    isSame
+                            ? change.name()
+                            : nodes.list().equals(then.members().list()) ? step : step + ", " + change.name(),
+                    policy == null ? byKey(then) : inTurn(then.members()));
         } else if (input.assumed()) {
             NodeChange.defaults(nodes).forEach(change -> measure(change.name(), inTurn(change.next())));
         } else {
@@ -124,14 +134,18 @@ public final class HitRates {
     private void tryFailure() {
         Load load = Objects.requireNonNull(yours.load);
         boolean hashes = !analysis.input.assumed();
-        IntStream.range(0, nodes.size()).boxed()
+        IntStream.range(0, nodes.size())
+                .boxed()
                 .sorted(Comparator.comparingLong(node -> -load.on(node)))
                 .map(node -> nodes.get(node).name())
                 .filter(node -> hashes
-                        ? analysis.failures.stream().anyMatch(failure -> failure.name().equals(node))
+                        ? analysis.failures.stream()
+                                .anyMatch(failure -> failure.name().equals(node))
                         : nodes.size() > 1 && !analysis.unprotected.contains(node))
                 .findFirst()
-                .ifPresent(node -> measure(node + " fails", hashes ? byKey(analysis.afterFailure(node, List.of(node))) : inTurn(nodes.leave(node))));
+                .ifPresent(node -> measure(
+                        node + " fails",
+                        hashes ? byKey(analysis.afterFailure(node, List.of(node))) : inTurn(nodes.leave(node))));
     }
 
     /** Measures the moment after a change by asking the new nodes for each request, while the old nodes keep filling the caches. */
@@ -152,12 +166,16 @@ public final class HitRates {
 
     private int[] byKey(Assignment assignment) {
         int[] numbers = numbers(assignment.nodes());
-        return IntStream.range(0, trace.size()).map(request -> numbers[assignment.owner(trace.key(request))]).toArray();
+        return IntStream.range(0, trace.size())
+                .map(request -> numbers[assignment.owner(trace.key(request))])
+                .toArray();
     }
 
     private int[] byEntry() {
         int[] owners = Algorithm.RING.place(Ranking.withModerateWeights(nodes)).locateAll(trace.entryHashes());
-        return IntStream.range(0, trace.size()).map(request -> owners[trace.entry(request)]).toArray();
+        return IntStream.range(0, trace.size())
+                .map(request -> owners[trace.entry(request)])
+                .toArray();
     }
 
     /** Chooses the nodes by smooth weighted round robin, which repeats itself for weights with up to two decimals. */
@@ -174,13 +192,17 @@ public final class HitRates {
             credits[best] -= some.weight();
             cycle[turn] = numbers[best];
         }
-        return IntStream.range(0, trace.size()).map(request -> cycle[request % cycle.length]).toArray();
+        return IntStream.range(0, trace.size())
+                .map(request -> cycle[request % cycle.length])
+                .toArray();
     }
 
     /** Numbers some nodes so that each present node keeps its number, and with it its cache. */
     private int[] numbers(Members some) {
         return IntStream.range(0, some.size())
-                .map(node -> nodes.indexOf(some.get(node).name()) < 0 ? nodes.size() + node : nodes.indexOf(some.get(node).name()))
+                .map(node -> nodes.indexOf(some.get(node).name()) < 0
+                        ? nodes.size() + node
+                        : nodes.indexOf(some.get(node).name()))
                 .toArray();
     }
 }

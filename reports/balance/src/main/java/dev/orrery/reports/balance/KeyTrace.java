@@ -36,7 +36,8 @@ public final class KeyTrace {
      */
     void add(String key, @Nullable String url, long bytes, boolean isCacheable) {
         if (size == MAX_REQUESTS) {
-            throw new IllegalArgumentException("--cache-size supports at most " + Format.count(MAX_REQUESTS, "request") + "; use a part of the file");
+            throw new IllegalArgumentException("--cache-size supports at most " + Format.count(MAX_REQUESTS, "request")
+                    + "; use a part of the file");
         }
         if (size == keys.length) {
             keys = Arrays.copyOf(keys, 2 * size);
@@ -86,7 +87,13 @@ public final class KeyTrace {
     long[] entrySizes(CacheSize cache, KeyCounts counts) {
         long[] sizes = new long[hasOtherEntries() ? urlNumbers.size() : keyNumbers.size()];
         boolean isTable = Arrays.stream(largestResponses).allMatch(bytes -> bytes == 0) && !hasOtherEntries();
-        Arrays.setAll(sizes, entry -> !cache.isBytes() ? 1 : isTable ? counts.bytes(entry) / Math.max(1, counts.requests(entry)) : largestResponses[entry]);
+        Arrays.setAll(
+                sizes,
+                entry -> !cache.isBytes()
+                        ? 1
+                        : isTable
+                                ? counts.bytes(entry) / Math.max(1, counts.requests(entry))
+                                : largestResponses[entry]);
         return sizes;
     }
 }

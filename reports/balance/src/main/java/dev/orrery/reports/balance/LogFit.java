@@ -1,7 +1,5 @@
 package dev.orrery.reports.balance;
 
-import java.util.stream.Stream;
-import java.util.function.ToLongFunction;
 import dev.orrery.reports.balance.Prediction.Run;
 import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.RequestKind;
@@ -14,7 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.DoubleStream;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A test of the model against the log, including a part of the log that it has not seen. */
@@ -103,19 +102,21 @@ final class LogFit {
      * Returns whether a prediction reaches into a range of multiples of the logged latency. The median is not compared, because it jumps if
      * about half of the requests are quick, as in a cache.
      */
-private boolean compare(String part, Prediction predicted, LatencyDistribution logged, double low, double high) {
-lines.add(part + "mean " + predicted.text(LogFit::mean) + " (log: " + Durations.brief(logged.mean()) + "), p99 "
- + predicted.text(0.99) + " (log: " + Durations.brief(logged.quantile(0.99)) + ")");
-return Stream.<ToLongFunction<LatencyDistribution>>of(LogFit::mean, all -> all.quantile(0.99))
-.allMatch(statistic -> predicted.range(statistic).getMin() <= high * statistic.applyAsLong(logged) + MILLISECOND
-&& low * statistic.applyAsLong(logged) <= predicted.range(statistic).getMax() + MILLISECOND);
-}
+    private boolean compare(String part, Prediction predicted, LatencyDistribution logged, double low, double high) {
+        lines.add(part + "mean " + predicted.text(LogFit::mean) + " (log: " + Durations.brief(logged.mean()) + "), p99 "
+                + predicted.text(0.99) + " (log: " + Durations.brief(logged.quantile(0.99)) + ")");
+        return Stream.<ToLongFunction<LatencyDistribution>>of(LogFit::mean, all -> all.quantile(0.99))
+                .allMatch(statistic ->
+                        predicted.range(statistic).getMin() <= high * statistic.applyAsLong(logged) + MILLISECOND
+                                && low * statistic.applyAsLong(logged)
+                                        <= predicted.range(statistic).getMax() + MILLISECOND);
+    }
 
     private static long mean(LatencyDistribution latencies) {
-return latencies.count() == 0 ? 0 : latencies.mean();
-}
+        return latencies.count() == 0 ? 0 : latencies.mean();
+    }
 
-private void compareErrors(long rejected) {
+    private void compareErrors(long rejected) {
         long failed = requests.stream()
                 .filter(request -> request.outcome() != Request.Outcome.OK)
                 .count();

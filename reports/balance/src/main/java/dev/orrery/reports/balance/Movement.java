@@ -72,11 +72,13 @@ final class Movement {
                 gains,
                 to -> fairAfter.share(to) - (inOld[to] < 0 ? 0 : fairBefore.share(inOld[to]) * perOld / perNext));
         // Zones can keep a node's best share constant while its fair share by weight changes.
-double[] byWeight = new double[inOld.length];
-Arrays.setAll(byWeight, to -> fairAfter.fairShare(to) - (inOld[to] < 0 ? 0 : fairBefore.fairShare(inOld[to])));
-minimum = Arrays.stream(gains).filter(gain -> gain > ROUNDING).sum();
+        double[] byWeight = new double[inOld.length];
+        Arrays.setAll(byWeight, to -> fairAfter.fairShare(to) - (inOld[to] < 0 ? 0 : fairBefore.fairShare(inOld[to])));
+        minimum = Arrays.stream(gains).filter(gain -> gain > ROUNDING).sum();
         for (int from = 0; from < matrix.length; from++) {
-            boolean shrinks = inNext[from] < 0 || Math.min(gains[inNext[from]], byWeight[inNext[from]]) < -ROUNDING || perNext > perOld;
+            boolean shrinks = inNext[from] < 0
+                    || Math.min(gains[inNext[from]], byWeight[inNext[from]]) < -ROUNDING
+                    || perNext > perOld;
             for (int to = 0; to < matrix[from].length / 2; to++) {
                 needlessKeys += shrinks && Math.max(gains[to], byWeight[to]) > ROUNDING ? 0 : matrix[from][to];
             }

@@ -16,7 +16,7 @@ public record ObservedLoad(String policy, Members nodes, Map<String, Long> serve
     /** Returns the observed load, or null if the report is about hashing or the log names no server. */
     public static @Nullable ObservedLoad of(ChosenPlacement input, Map<String, Long> served) {
         String policy = input.group().rules().options().getOrDefault("policy", "logged load");
-        if (!input.assumed()  || served.isEmpty()) {
+        if (!input.assumed() || served.isEmpty()) {
             return null;
         }
         Members nodes = input.placement().members();

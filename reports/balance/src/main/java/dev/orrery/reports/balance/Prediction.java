@@ -1,11 +1,11 @@
 package dev.orrery.reports.balance;
 
-import java.util.function.ToLongFunction;
-import java.util.Locale;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
+import java.util.Locale;
 import java.util.LongSummaryStatistics;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,34 +55,38 @@ record Prediction(String condition, String policy, List<Run> runs) {
     /** Returns the lowest and highest value of a quantile, in nanoseconds. */
     LongSummaryStatistics range(double rank) {
         return range(latency -> latency.quantile(rank));
-}
+    }
 
-LongSummaryStatistics range(ToLongFunction<LatencyDistribution> statistic) {
-return runs.stream().map(Run::latency).mapToLong(statistic).summaryStatistics();
+    LongSummaryStatistics range(ToLongFunction<LatencyDistribution> statistic) {
+        return runs.stream().map(Run::latency).mapToLong(statistic).summaryStatistics();
     }
 
     /** Whether a server is overloaded in all runs, in some runs or in none. */
-enum Overload {
-YES, POSSIBLE, NO;
+    enum Overload {
+        YES,
+        POSSIBLE,
+        NO;
 
-@Override
-public String toString() {
-return name().toLowerCase(Locale.ROOT);
-}
-}
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
 
-Overload overload() {
-return runs.stream().allMatch(Run::isOverloaded) ? Overload.YES : runs.stream().anyMatch(Run::isOverloaded) ? Overload.POSSIBLE : Overload.NO;
-}
+    Overload overload() {
+        return runs.stream().allMatch(Run::isOverloaded)
+                ? Overload.YES
+                : runs.stream().anyMatch(Run::isOverloaded) ? Overload.POSSIBLE : Overload.NO;
+    }
 
     String text(double rank) {
-return text(latency -> latency.quantile(rank));
-}
+        return text(latency -> latency.quantile(rank));
+    }
 
-/** Formats a statistic, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
-String text(ToLongFunction<LatencyDistribution> statistic) {
-long likely = statistic.applyAsLong(likely().latency);
-LongSummaryStatistics range = range(statistic);
+    /** Formats a statistic, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
+    String text(ToLongFunction<LatencyDistribution> statistic) {
+        long likely = statistic.applyAsLong(likely().latency);
+        LongSummaryStatistics range = range(statistic);
         return switch (overload()) {
             case YES -> "overloaded";
             case POSSIBLE -> Durations.brief(range.getMin()) + " to overloaded";

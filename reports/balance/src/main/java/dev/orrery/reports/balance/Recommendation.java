@@ -11,7 +11,6 @@ import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.reports.text.Format;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -60,8 +59,8 @@ final class Recommendation {
         ALREADY_BOUNDED,
         UNEVEN_CAPACITY,
         GROUPED_KEYS,
-POOR_PLACEMENT,
-NULL_KEYS,
+        POOR_PLACEMENT,
+        NULL_KEYS,
         HOT_KEYS,
         FEW_KEYS,
         UNEVEN_PLAN,
@@ -96,10 +95,15 @@ NULL_KEYS,
 
     private Finding causeOfImbalance() {
         SettingSearch.Change whole = analysis.ungrouped;
-// Unless the groups are large, placing their keys separately can win only by luck.
-if (whole != null && !analysis.input.rules().boundsLoad() && search.halvesExcess(whole.result()) && (load.equals(Threshold.REQUESTS) ? now > analysis.wholeSkew.high() : analysis.idealKeys.typical() > target)) {
-return Finding.GROUPED_KEYS;
-} else if (!load.equals(Threshold.REQUESTS)) {
+        // Unless the groups are large, placing their keys separately can win only by luck.
+        if (whole != null
+                && !analysis.input.rules().boundsLoad()
+                && search.halvesExcess(whole.result())
+                && (load.equals(Threshold.REQUESTS)
+                        ? now > analysis.wholeSkew.high()
+                        : analysis.idealKeys.typical() > target)) {
+            return Finding.GROUPED_KEYS;
+        } else if (!load.equals(Threshold.REQUESTS)) {
             return goals.isLuck(load) ? Finding.FEW_KEYS : Finding.POOR_PLACEMENT;
         } else if (analysis.input.rules().boundsLoad()) {
             return Finding.ALREADY_BOUNDED;
@@ -126,7 +130,7 @@ return Finding.GROUPED_KEYS;
     private String advice() {
         Finding finding = decide();
         String advice = sentence(finding) + failover();
-        
+
         return disruption()
                 .filter(unused -> finding != Finding.DISRUPTIVE_CHANGE && analysis.input.then() != null)
                 .map(disruption -> advice + " Also, " + disruption)
@@ -142,7 +146,7 @@ return Finding.GROUPED_KEYS;
                 "Your hash-balance-factor already moves requests off busy servers, which these loads do not show. Use --simulate to measure its effect.";
             case UNEVEN_CAPACITY -> unevenCapacity(lastNodes());
             case GROUPED_KEYS -> withEffects(Objects.requireNonNull(analysis.ungrouped));
-case POOR_PLACEMENT -> search.find().map(this::withEffects).orElseGet(this::unevenPlacement);
+            case POOR_PLACEMENT -> search.find().map(this::withEffects).orElseGet(this::unevenPlacement);
             case NULL_KEYS ->
                 "Remove the 'null' lines if they are records without a key, because a producer spreads such records over the partitions.";
             case HOT_KEYS -> hotKeys(analysis.groups);
@@ -164,7 +168,7 @@ case POOR_PLACEMENT -> search.find().map(this::withEffects).orElseGet(this::unev
     }
 
     private String approval() {
-        
+
         return analysis.unprotected.isEmpty() ? "Keep this setup: " : "The load is even: ";
     }
 
@@ -307,7 +311,8 @@ case POOR_PLACEMENT -> search.find().map(this::withEffects).orElseGet(this::unev
     }
 
     private String lowers(double result) {
-        return "lowers the highest load" + (analysis.current.hasReplicas() ? " of " + load : "") + " from " + times(now) + " to " + times(result) + " the fair share";
+        return "lowers the highest load" + (analysis.current.hasReplicas() ? " of " + load : "") + " from " + times(now)
+                + " to " + times(result) + " the fair share";
     }
 
     private String unevenPlacement() {

@@ -1,6 +1,7 @@
 package dev.orrery.reports.balance;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
@@ -44,23 +45,31 @@ record SettingSearch(BalanceAnalysis analysis, Goals goals, String load) {
     }
 
     /** Places the whole keys, of which the present settings hash only a part. */
-static Change wholeKeys(ChosenPlacement input, Assignment current) {
-BalancerSettings settings = input.settings();
-if (settings == null) {
-Placement slots = input.placement();
-return new Change("Remove the braces of the hash tags, unless commands on several keys need them",
-current.rehashed(slots, key -> slots.hash(new String(key, ISO_8859_1).replaceAll("[{}]", "").getBytes(ISO_8859_1))));
-}
-Placement whole = settings.ofWholeKeys().place(input.group().servers(settings.product()), null);
-String instruction = switch (settings.product()) {
-case NGINX -> settings.method().equals("ip_hash") ? "Replace ip_hash by 'hash $remote_addr consistent'" : "Hash $request_uri";
-case HAPROXY -> "Use 'balance uri whole'";
-default -> "Remove hash_tag, unless commands on several keys need it";
-};
-return new Change(instruction, current.rehashed(whole, whole::hash));
-}
+    static Change wholeKeys(ChosenPlacement input, Assignment current) {
+        BalancerSettings settings = input.settings();
+        if (settings == null) {
+            Placement slots = input.placement();
+            return new Change(
+                    "Remove the braces of the hash tags, unless commands on several keys need them",
+                    current.rehashed(
+                            slots,
+                            key -> slots.hash(new String(key, ISO_8859_1)
+                                    .replaceAll("[{}]", "")
+                                    .getBytes(ISO_8859_1))));
+        }
+        Placement whole = settings.ofWholeKeys().place(input.group().servers(settings.product()), null);
+        String instruction = switch (settings.product()) {
+            case NGINX ->
+                settings.method().equals("ip_hash")
+                        ? "Replace ip_hash by 'hash $remote_addr consistent'"
+                        : "Hash $request_uri";
+            case HAPROXY -> "Use 'balance uri whole'";
+            default -> "Remove hash_tag, unless commands on several keys need it";
+        };
+        return new Change(instruction, current.rehashed(whole, whole::hash));
+    }
 
-private Optional<Change> betterSetting() {
+    private Optional<Change> betterSetting() {
         if (analysis.input.algorithm() == Algorithm.REDIS) {
             Assignment even = analysis.current.under(analysis.input.placement().with(analysis.current.nodes()));
             return ifReached("Run redis-cli --cluster rebalance --cluster-use-empty-masters", even);

@@ -1,8 +1,9 @@
 package dev.orrery.reports.balance;
 
 import static dev.orrery.reports.text.Format.percent;
-import dev.orrery.reports.balance.Prediction.Overload;
+
 import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.reports.balance.Prediction.Overload;
 import dev.orrery.reports.balance.ProxyScenario.Machine;
 import dev.orrery.reports.balance.Sheet.Kind;
 import dev.orrery.reports.plot.Axis;
@@ -37,7 +38,7 @@ public final class SimulationReport {
     private final PoolModel pool;
 
     private final Headroom headroom;
-private final boolean showsHits;
+    private final boolean showsHits;
     private final Map<Assumption, String> broken;
 
     /**
@@ -47,7 +48,7 @@ private final boolean showsHits;
      * @param showsHits whether the table has the hit rate of unlimited caches, because the real size is unknown
      */
     public SimulationReport(PolicyComparison comparison, List<String> uncertainties, boolean showsHits) {
-this.showsHits = showsHits;
+        this.showsHits = showsHits;
         this.comparison = comparison;
         scenario = comparison.scenarios.get(0);
         pool = comparison.pool;
@@ -95,7 +96,9 @@ this.showsHits = showsHits;
                         ? List.of(
                                 "If it dies, " + outcome(PolicyComparison.DEAD),
                                 "If it answers " + ProxyScenario.ERROR_PERCENT + "% of its requests with 503, "
-                                        + "the error rate is " + percent(errorRate(comparison.of(PolicyComparison.FAILING, baseline.policy()))) + " from then on.",
+                                        + "the error rate is "
+                                        + percent(errorRate(comparison.of(PolicyComparison.FAILING, baseline.policy())))
+                                        + " from then on.",
                                 advice())
                         : broken.values());
         return lines;
@@ -128,7 +131,8 @@ this.showsHits = showsHits;
                         .map(own -> "Use " + best + ". " + gain(own, comparison.of(own.condition(), best)))
                         .orElse("Keep " + best + ": it is best or nearly best with working, slow and dead servers.")
                 + (attractsErrors
-                        ? " However, it sends more requests to a failing server, so that the error rate is " + percent(errorRate(failing)) + "."
+                        ? " However, it sends more requests to a failing server, so that the error rate is "
+                                + percent(errorRate(failing)) + "."
                         : "")
                 + (needsZone ? " With several nginx workers, the upstream needs a 'zone'." : "");
     }
@@ -146,7 +150,8 @@ this.showsHits = showsHits;
         return "In the row '" + own.condition() + "', "
                 + (own.failsNoMoreThan(better)
                         ? "p99 is then " + better.text(0.99) + " instead of " + own.text(0.99)
-                        : "the error rate is then " + percent(errorRate(better)) + " instead of " + percent(errorRate(own)))
+                        : "the error rate is then " + percent(errorRate(better)) + " instead of "
+                                + percent(errorRate(own)))
                 + ".";
     }
 
@@ -218,10 +223,12 @@ this.showsHits = showsHits;
     }
 
     /** Returns the fraction of the requests that fail while a condition holds. */
-private double errorRate(Prediction result) {
+    private double errorRate(Prediction result) {
         long errors = result.likely().errors();
         // The requests before a failure have their share of the baseline's errors.
-        double before = List.of(PolicyComparison.DEAD, PolicyComparison.FAILING).contains(result.condition()) ? ProxyScenario.BEFORE_FAILURE : 0;
+        double before = List.of(PolicyComparison.DEAD, PolicyComparison.FAILING).contains(result.condition())
+                ? ProxyScenario.BEFORE_FAILURE
+                : 0;
         long usual = comparison
                 .of(PolicyComparison.BASELINE, result.policy())
                 .likely()
@@ -231,7 +238,8 @@ private double errorRate(Prediction result) {
 
     private String outcome(String condition) {
         Prediction result = comparison.under(condition).get(0);
-        String failures = result.likely().errors() == 0 ? "" : "the error rate is " + percent(errorRate(result)) + ", and ";
+        String failures =
+                result.likely().errors() == 0 ? "" : "the error rate is " + percent(errorRate(result)) + ", and ";
         String lowest = "p99 is at least " + Durations.brief(result.range(0.99).getMin());
         if (result.overload() == Overload.YES) {
             return failures + "a server is overloaded, so its queue keeps growing.";
@@ -365,7 +373,7 @@ private double errorRate(Prediction result) {
                 .raw("p50Nanos", row -> row.likely().latency().median())
                 .raw("p99Nanos", row -> row.likely().p99())
                 .raw("errors", row -> row.likely().errors())
-.column("errorRate", "error rate", Kind.FRACTION, this::errorRate)
+                .column("errorRate", "error rate", Kind.FRACTION, this::errorRate)
                 .column(
                         "hitRate",
                         showsHits ? "cache hits" : "",

@@ -1,9 +1,9 @@
 package dev.orrery.reports.balance;
 
-import dev.orrery.reports.balance.CacheReplay.Result;
 import static dev.orrery.reports.text.Format.decimals;
 
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.balance.CacheReplay.Result;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.language.keys.ThresholdParser;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public record Threshold(String metric, double limit, boolean isStrict) {
 
     private static final String UNNAMED = "load";
     private static final String MOVED = "moved";
-private static final String HIT_RATE = "hit-rate";
+    private static final String HIT_RATE = "hit-rate";
 
     /** The relative size of a floating-point rounding error. */
     private static final double ROUNDING = 1e-12;
@@ -48,21 +48,26 @@ private static final String HIT_RATE = "hit-rate";
      * @throws IllegalArgumentException if the text is invalid
      */
     public static Threshold parse(String text) {
-        String full =
-                text.replace(" ", "").replaceFirst("^(?=\\d)", REQUESTS + "=").replaceFirst("\\b=", text.contains(HIT_RATE) ? ">=" : "<=");
+        String full = text.replace(" ", "")
+                .replaceFirst("^(?=\\d)", REQUESTS + "=")
+                .replaceFirst("\\b=", text.contains(HIT_RATE) ? ">=" : "<=");
         return ThresholdParser.option(full, Threshold::measure)
-                .filter(parsed ->
-                        parsed.isUpperLimit() != (parsed.metric().kind() == MetricKind.HIT_RATE) && measure(parsed.metric().name()).isPresent())
+                .filter(parsed -> parsed.isUpperLimit() != (parsed.metric().kind() == MetricKind.HIT_RATE)
+                        && measure(parsed.metric().name()).isPresent())
                 .map(parsed -> new Threshold(
                         text.strip().matches("\\d.*")
                                 ? UNNAMED
                                 : shortName(parsed.metric().name()),
-                        parsed.limit().doubleValue() / (parsed.metric().kind().unit() == MetricKind.MOVED_KEYS.unit() ? 100 : 1),
+                        parsed.limit().doubleValue()
+                                / (parsed.metric().kind().unit() == MetricKind.MOVED_KEYS.unit() ? 100 : 1),
                         !parsed.holds(parsed.limit())))
-                .filter(parsed -> parsed.metric.equals(HIT_RATE) ? parsed.limit <= 1 : parsed.metric.equals(MOVED) || parsed.limit >= 1)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25,"
-                                + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage, such as moved=10% or \"hit-rate >= 70%\""));
+                .filter(parsed -> parsed.metric.equals(HIT_RATE)
+                        ? parsed.limit <= 1
+                        : parsed.metric.equals(MOVED) || parsed.limit >= 1)
+                .orElseThrow(
+                        () -> new IllegalArgumentException(
+                                "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25,"
+                                        + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage, such as moved=10% or \"hit-rate >= 70%\""));
     }
 
     /** Returns the catalogue's entry for a result. Bytes and replicas are weighted keys. */
@@ -71,7 +76,7 @@ private static final String HIT_RATE = "hit-rate";
             case REQUESTS -> Optional.of(MetricKind.REQUEST_BALANCE);
             case "keys", "bytes", "replicas" -> Optional.of(MetricKind.KEY_BALANCE);
             case MOVED -> Optional.of(MetricKind.MOVED_KEYS);
-case HIT_RATE -> Optional.of(MetricKind.HIT_RATE);
+            case HIT_RATE -> Optional.of(MetricKind.HIT_RATE);
             default -> Optional.empty();
         };
     }
@@ -86,15 +91,19 @@ case HIT_RATE -> Optional.of(MetricKind.HIT_RATE);
      *
      * @throws IllegalArgumentException if the input does not provide the metric
      */
-    List<Verdict> check(BalanceAnalysis analysis, @Nullable ObservedLoad observed, @Nullable HitRates hitRates, boolean isInDoubt) {
-if (metric.equals(HIT_RATE)) {
-if (hitRates == null) {
-throw uncheckable(HIT_RATE, "");
-}
-return isInDoubt ? List.of(new Verdict("hit rate", null, limit, false, true, "hit rate is unknown")) : check(hitRates);
-} else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
-throw new IllegalArgumentException("with --then and a policy that does not hash, a threshold can limit only the hit rate");
-} else if (observed != null && (metric.equals(REQUESTS) || metric.equals(UNNAMED))) {
+    List<Verdict> check(
+            BalanceAnalysis analysis, @Nullable ObservedLoad observed, @Nullable HitRates hitRates, boolean isInDoubt) {
+        if (metric.equals(HIT_RATE)) {
+            if (hitRates == null) {
+                throw uncheckable(HIT_RATE, "");
+            }
+            return isInDoubt
+                    ? List.of(new Verdict("hit rate", null, limit, false, true, "hit rate is unknown"))
+                    : check(hitRates);
+        } else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
+            throw new IllegalArgumentException(
+                    "with --then and a policy that does not hash, a threshold can limit only the hit rate");
+        } else if (observed != null && (metric.equals(REQUESTS) || metric.equals(UNNAMED))) {
             return List.of(verdict(REQUESTS, Map.of(REQUESTS, observed.load()), " in the log", 0));
         } else if (analysis.input.assumed()) {
             throw new IllegalArgumentException("these nodes are not configured to hash, so a threshold can limit only"
@@ -125,26 +134,43 @@ throw new IllegalArgumentException("with --then and a policy that does not hash,
     }
 
     private List<Verdict> check(HitRates rates) {
-Verdict now = hitRate("hit rate", rates.yours.result());
-return rates.analysis.input.then() == null ? List.of(now) : List.of(now, hitRate("hit rate after the change", rates.effects.get(0).warm()));
-}
+        Verdict now = hitRate("hit rate", rates.yours.result());
+        return rates.analysis.input.then() == null
+                ? List.of(now)
+                : List.of(
+                        now,
+                        hitRate(
+                                "hit rate after the change",
+                                rates.effects.get(0).warm()));
+    }
 
-private Verdict hitRate(String subject, Result result) {
-Verdict verdict = verdict(subject, result.hitRate(), 100, "%", 0);
-boolean mayPass = !verdict.passed() && holds(result.upperBound());
-return new Verdict(subject, verdict.value(), limit, verdict.passed(), mayPass, result.isLowerBound() ? verdict("lower bound of the " + subject, result.hitRate(), 100, "%", 0).text() : verdict.text());
-}
+    private Verdict hitRate(String subject, Result result) {
+        Verdict verdict = verdict(subject, result.hitRate(), 100, "%", 0);
+        boolean mayPass = !verdict.passed() && holds(result.upperBound());
+        return new Verdict(
+                subject,
+                verdict.value(),
+                limit,
+                verdict.passed(),
+                mayPass,
+                result.isLowerBound()
+                        ? verdict("lower bound of the " + subject, result.hitRate(), 100, "%", 0)
+                                .text()
+                        : verdict.text());
+    }
 
-private boolean holds(double value) {
-double margin = metric.equals(HIT_RATE) ? value - limit : limit - value;
-return isStrict ? margin > ROUNDING : margin >= -ROUNDING;
-}
+    private boolean holds(double value) {
+        double margin = metric.equals(HIT_RATE) ? value - limit : limit - value;
+        return isStrict ? margin > ROUNDING : margin >= -ROUNDING;
+    }
 
-/** Returns the names of the loads that this limits. With replicas, a limit on the keys counts every copy too. */
+    /** Returns the names of the loads that this limits. With replicas, a limit on the keys counts every copy too. */
     List<String> loads(BalanceAnalysis analysis) {
         String load = metric.equals(UNNAMED) ? analysis.demand() : metric;
         boolean countsCopies = analysis.current.hasReplicas() && (metric.equals(UNNAMED) || metric.equals(KEYS));
-        return metric.equals(MOVED) || metric.equals(HIT_RATE) ? List.of() : countsCopies ? List.of(load, REPLICAS) : List.of(load);
+        return metric.equals(MOVED) || metric.equals(HIT_RATE)
+                ? List.of()
+                : countsCopies ? List.of(load, REPLICAS) : List.of(load);
     }
 
     /** Returns the highest value that meets the limit. */
@@ -156,7 +182,7 @@ return isStrict ? margin > ROUNDING : margin >= -ROUNDING;
         return new IllegalArgumentException("the threshold on " + metric + " cannot be checked" + when + ": "
                 + switch (metric) {
                     case HIT_RATE -> "add --cache-size";
-case MOVED -> "no change was tried; specify one with --then";
+                    case MOVED -> "no change was tried; specify one with --then";
                     case REQUESTS -> "there are no requests without --keys; limit the keys instead";
                     case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";
                     default -> "each key has one node; add --replicas, with an algorithm that supports it";
@@ -192,7 +218,8 @@ case MOVED -> "no change was tried; specify one with --then";
                 limit,
                 holds(value),
                 Math.abs(value - limit) < noise,
-                subject + " is " + decimals(value * scale, decimals) + unit + ", limit " + (metric.equals(HIT_RATE) ? isStrict ? "> " : ">= " : isStrict ? "< " : "")
+                subject + " is " + decimals(value * scale, decimals) + unit + ", limit "
+                        + (metric.equals(HIT_RATE) ? isStrict ? "> " : ">= " : isStrict ? "< " : "")
                         + decimals(limit * scale, decimals) + unit);
     }
 }

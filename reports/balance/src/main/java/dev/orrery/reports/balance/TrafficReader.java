@@ -1,7 +1,5 @@
 package dev.orrery.reports.balance;
 
-import java.util.Objects;
-import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Sample;
@@ -14,6 +12,7 @@ import dev.orrery.reports.log.LogField;
 import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.nodes.BalancerSettings;
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.KeyExpression;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.text.Format;
@@ -25,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -38,7 +38,7 @@ public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
     private static final List<String> URL_FIELDS = List.of("url", "path", "target", "host-url");
     private static final List<String> READS = List.of("GET", "HEAD", "");
-private static final Pattern PRIVATE_FIELD = Pattern.compile(
+    private static final Pattern PRIVATE_FIELD = Pattern.compile(
             "(?i)\\barg|query|param|urlp|cook|auth|token|session|jwt|api.?key|user|secret|passw|(hdr\\(|http_)(?!host)");
 
     /**
@@ -52,10 +52,12 @@ private static final Pattern PRIVATE_FIELD = Pattern.compile(
             KeyCounts keys,
             List<String> notes,
             List<String> warnings,
-            List<Caveat> doubts, double malformedFraction,
+            List<Caveat> doubts,
+            double malformedFraction,
             boolean confirmsPlacement,
             Map<String, Long> served,
-            boolean hasPrivateKeys, @Nullable KeyTrace trace) {}
+            boolean hasPrivateKeys,
+            @Nullable KeyTrace trace) {}
 
     private final ChosenPlacement chosen;
     private final NodeGroup group;
@@ -63,7 +65,7 @@ private static final Pattern PRIVATE_FIELD = Pattern.compile(
     private final KeyFields fields;
     private final LogOptions format;
     private final @Nullable ReplayWindow window;
-private final @Nullable KeyTrace trace;
+    private final @Nullable KeyTrace trace;
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
@@ -85,8 +87,9 @@ private final @Nullable KeyTrace trace;
             KeyFields fields,
             LogOptions format,
             boolean keepsAll,
-            @Nullable ReplayWindow window, @Nullable KeyTrace trace) {
-this.trace = trace;
+            @Nullable ReplayWindow window,
+            @Nullable KeyTrace trace) {
+        this.trace = trace;
         this.chosen = chosen;
         group = chosen.group();
         hashed = chosen.keyField();
@@ -122,12 +125,13 @@ this.trace = trace;
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
         List<Caveat> all = new ArrayList<>(doubts.stream().map(Caveat::new).toList());
-all.addAll(filter.doubts());
+        all.addAll(filter.doubts());
         // The last line of a live log may be incomplete.
         long tolerated = Math.max(1, keys.requests() / BackendFilter.REQUESTS_PER_STRAY);
         long malformed = openedLog == null ? 0 : openedLog.malformed();
         if (malformed > tolerated) {
-            all.add(new Caveat("the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format"));
+            all.add(new Caveat(
+                    "the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format"));
         }
         if (keyless > 0) {
             warnings.add("the simulation includes " + Format.count(keyless, "request")
@@ -137,10 +141,13 @@ all.addAll(filter.doubts());
         return new Traffic(
                 keys,
                 notes,
-                warnings, all, openedLog == null ? 0 : openedLog.malformedFraction(),
+                warnings,
+                all,
+                openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
                 filter.served,
-                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find(), trace);
+                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find(),
+                trace);
     }
 
     /** Returns whether the log had requests, but only for other servers. */
@@ -151,17 +158,19 @@ all.addAll(filter.doubts());
     private KeyReader ofList(TextStream input) throws IOException {
         KeyReader keys = KeyReader.open(input, fields);
         Optional<UnaryOperator<String>> evaluation = evaluation(input);
-KeyTrace order = trace;
-if (order == null) {
-return evaluation.map(function -> keys.mapped(String.valueOf(hashed), function)).orElse(keys);
-}
-return keys.mapped(evaluation.isPresent() ? String.valueOf(hashed) : "key", listed -> {
-String key = evaluation.map(function -> function.apply(listed)).orElse(listed);
-if (!key.isEmpty()) {
-order.add(key, null, 0, /* isCacheable= */ true);
-}
-return key;
-});
+        KeyTrace order = trace;
+        if (order == null) {
+            return evaluation
+                    .map(function -> keys.mapped(String.valueOf(hashed), function))
+                    .orElse(keys);
+        }
+        return keys.mapped(evaluation.isPresent() ? String.valueOf(hashed) : "key", listed -> {
+            String key = evaluation.map(function -> function.apply(listed)).orElse(listed);
+            if (!key.isEmpty()) {
+                order.add(key, null, 0, /* isCacheable= */ true);
+            }
+            return key;
+        });
     }
 
     /** Returns the function from a listed URL to its key, or nothing if the file lists the keys themselves. */
@@ -221,9 +230,10 @@ return key;
                 ? null
                 : new KeyExpression(hashed);
         // A cache stores URLs, even if the balancer hashes the client's address or a cookie.
-boolean storesUrls = fields.key() == null && !name.equals("key") && log.has(LogField.URL);
-String entry = storesUrls && !URL_FIELDS.contains(name) ? log.field("host-url") == null ? "url" : "host-url" : null;
-return KeyReader.of(log, fields, name, request -> {
+        boolean storesUrls = fields.key() == null && !name.equals("key") && log.has(LogField.URL);
+        String entry =
+                storesUrls && !URL_FIELDS.contains(name) ? log.field("host-url") == null ? "url" : "host-url" : null;
+        return KeyReader.of(log, fields, name, request -> {
             String key = ofColumn.apply(expression.evaluate(logged));
             if (!filter.accepts(request, key, log)) {
                 return null;
@@ -236,13 +246,13 @@ return KeyReader.of(log, fields, name, request -> {
                 if (key.isEmpty()) {
                     keyless++;
                     return null;
-}
-}
-if (trace != null && !key.isEmpty()) {
-boolean isRead = READS.contains(Objects.requireNonNullElse(log.field("method"), ""));
-trace.add(key, entry == null ? null : log.field(entry), log.bytes(), isRead || !storesUrls);
-}
-return key;
+                }
+            }
+            if (trace != null && !key.isEmpty()) {
+                boolean isRead = READS.contains(Objects.requireNonNullElse(log.field("method"), ""));
+                trace.add(key, entry == null ? null : log.field(entry), log.bytes(), isRead || !storesUrls);
+            }
+            return key;
         });
     }
 

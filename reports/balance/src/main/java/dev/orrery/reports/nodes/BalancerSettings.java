@@ -99,11 +99,12 @@ public record BalancerSettings(
     }
 
     /** Returns these settings without the hash tag, the subnets of {@code ip_hash}, or the cutting of a URL. */
-public BalancerSettings ofWholeKeys() {
-return new BalancerSettings(product, method.equals("ip_hash") ? CONSISTENT : method, hash, "", ejects, HashKey.of(key.field()));
-}
+    public BalancerSettings ofWholeKeys() {
+        return new BalancerSettings(
+                product, method.equals("ip_hash") ? CONSISTENT : method, hash, "", ejects, HashKey.of(key.field()));
+    }
 
-/** Returns the part of a key that decides its server, as text. Keys with the same part always share a server. */
+    /** Returns the part of a key that decides its server, as text. Keys with the same part always share a server. */
     public byte[] hashedPart(byte[] whole) {
         if (!hashTag.isEmpty()) {
             return RedisSlots.tagged(whole, hashTag.charAt(0), hashTag.charAt(1));

@@ -140,11 +140,13 @@ final class HaproxyConfig {
         rules.finish(balance, group);
         if (balanceFactor != null && !balanceFactor.word(1).equals("0") && group.settings != null) {
             String setting = "'hash-balance-factor' on line " + balanceFactor.number();
-if (group.settings.method().equals(BalancerSettings.CONSISTENT)) {
-group.caveats.add(new Caveat(setting + " is not modelled in the placement of keys; only balance --simulate shows its effect", true));
-} else {
-group.ineffective.add(setting + " has no effect without 'hash-type consistent'");
-}
+            if (group.settings.method().equals(BalancerSettings.CONSISTENT)) {
+                group.caveats.add(new Caveat(
+                        setting + " is not modelled in the placement of keys; only balance --simulate shows its effect",
+                        true));
+            } else {
+                group.ineffective.add(setting + " has no effect without 'hash-type consistent'");
+            }
         }
         group.ignored(disabled, "disabled server");
         return group;

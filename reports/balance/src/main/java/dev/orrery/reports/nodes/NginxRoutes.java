@@ -61,9 +61,8 @@ record NginxRoutes(NginxTree root) {
             group.assumptions.add(
                     "no location in the file uses this upstream, so nginx's defaults apply, without rewrites");
         }
-        List<Map<String, String>> settings = passes.stream()
-                .map(pass -> options(pass, group.rules))
-                .toList();
+        List<Map<String, String>> settings =
+                passes.stream().map(pass -> options(pass, group.rules)).toList();
         ProxyRules rules = group.rules;
         settings.stream().findFirst().ifPresent(first -> {
             rules.options.putAll(first);
@@ -76,9 +75,11 @@ record NginxRoutes(NginxTree root) {
                     .filter(line -> !line.word(1).equals("1"))
                     .ifPresent(line -> rules.omit(line, "worker_processes"));
         }
-        Optional<NginxTree> different = passes.stream().filter(pass -> !effectiveOptions(pass, rules).equals(effectiveOptions(passes.get(0), rules))).findFirst();
-if (different.isPresent()) {
-rules.omitLocation(different.get().line);
+        Optional<NginxTree> different = passes.stream()
+                .filter(pass -> !effectiveOptions(pass, rules).equals(effectiveOptions(passes.get(0), rules)))
+                .findFirst();
+        if (different.isPresent()) {
+            rules.omitLocation(different.get().line);
             group.assumptions.add("the timeout and retries of line "
                     + passes.get(0).line.number() + " apply to all requests, although other locations differ");
         }
@@ -104,15 +105,17 @@ rules.omitLocation(different.get().line);
     }
 
     /** Returns the options in a form that is equal for locations that behave equally. */
-private static Map<String, String> effectiveOptions(NginxTree pass, ProxyRules rules) {
-Map<String, String> options = options(pass, rules);
-options.putIfAbsent("timeout", "60s");
-options.replaceAll((name, value) -> name.endsWith("timeout") ? String.valueOf(Durations.parse(value)) : value);
-inherited(pass, "next_upstream").filter(line -> line.words().contains("non_idempotent")).ifPresent(line -> options.put("non-idempotent", "0"));
-return options;
-}
+    private static Map<String, String> effectiveOptions(NginxTree pass, ProxyRules rules) {
+        Map<String, String> options = options(pass, rules);
+        options.putIfAbsent("timeout", "60s");
+        options.replaceAll((name, value) -> name.endsWith("timeout") ? String.valueOf(Durations.parse(value)) : value);
+        inherited(pass, "next_upstream")
+                .filter(line -> line.words().contains("non_idempotent"))
+                .ifPresent(line -> options.put("non-idempotent", "0"));
+        return options;
+    }
 
-private static Map<String, String> options(NginxTree pass, ProxyRules rules) {
+    private static Map<String, String> options(NginxTree pass, ProxyRules rules) {
         pass.outwards()
                 .flatMap(block -> block.children.stream())
                 .filter(each ->

@@ -47,7 +47,6 @@ public final class NodeGroup {
     final Set<String> assumptions = new LinkedHashSet<>();
     final List<String> ineffective = new ArrayList<>();
 
-    
     final List<String> failedMasters = new ArrayList<>();
     final ProxyRules rules = new ProxyRules();
     final CapturedHeaders captures = new CapturedHeaders();
@@ -252,11 +251,11 @@ public final class NodeGroup {
     }
 
     /** Returns the name of a policy that does not hash, as the {@code load-balancer} system or else the configuration has it. */
-public String policy() {
-return rules.options.getOrDefault("policy", String.valueOf(unsupported()));
-}
+    public String policy() {
+        return rules.options.getOrDefault("policy", String.valueOf(unsupported()));
+    }
 
-/** Returns whether the configuration is known not to hash. */
+    /** Returns whether the configuration is known not to hash. */
     public boolean isUnhashed() {
         return unhashed != null || (otherPolicy != null && unmodelled == null);
     }
@@ -270,7 +269,8 @@ return rules.options.getOrDefault("policy", String.valueOf(unsupported()));
 
     /** Returns the {@link #caveats} and the settings that have no effect. */
     public List<String> warnings() {
-        return Stream.concat(caveats.stream().map(Caveat::text), ineffective.stream()).toList();
+        return Stream.concat(caveats.stream().map(Caveat::text), ineffective.stream())
+                .toList();
     }
 
     /** Returns the Redis masters that are marked as failing but own slots. */
@@ -280,8 +280,8 @@ return rules.options.getOrDefault("policy", String.valueOf(unsupported()));
 
     /** Returns the reasons why the real product may place keys differently. */
     public List<Caveat> caveats() {
-return List.copyOf(caveats);
-}
+        return List.copyOf(caveats);
+    }
 
     /** Returns what is taken for granted because the source does not say. */
     public List<String> assumptions() {

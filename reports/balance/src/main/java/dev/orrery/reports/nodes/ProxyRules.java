@@ -66,11 +66,11 @@ public final class ProxyRules {
     }
 
     /** Records a location that differs from the one whose settings the simulation uses for all requests. */
-void omitLocation(Line pass) {
-omitted.add("the different timeout or retry setting for '" + pass.word(0) + "' on line " + pass.number());
-}
+    void omitLocation(Line pass) {
+        omitted.add("the different timeout or retry setting for '" + pass.word(0) + "' on line " + pass.number());
+    }
 
-/** Records a limit of HAProxy's frontend. A number of connections matters only if the traffic comes near it. */
+    /** Records a limit of HAProxy's frontend. A number of connections matters only if the traffic comes near it. */
     void limit(Line line) {
         if (line.word(0).equals("maxconn") && line.word(1).matches("[1-9]\\d{0,8}")) {
             maxConnections = Math.min(maxConnections, Integer.parseInt(line.word(1)));

@@ -24,14 +24,13 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         List<String> lines = new ArrayList<>();
         if (!output.quiet()) {
             lines.addAll(simulation == null ? details() : details(simulation));
-TextLayout.addField(lines, "caches", report.cacheModel());
-for (Table table : report.hitRates()) {
-lines.addAll(TextLayout.table(table.columns(), table.rows(), 1));
-lines.add("");
-}
+            TextLayout.addField(lines, "caches", report.cacheModel());
+            for (Table table : report.hitRates()) {
+                lines.addAll(TextLayout.table(table.columns(), table.rows(), 1));
+                lines.add("");
+            }
         }
-        report.headlines()
-                .forEach(line -> lines.add(symbols.strong(line)));
+        report.headlines().forEach(line -> lines.add(symbols.strong(line)));
         if (!output.quiet() && simulation == null) {
             lines.addAll(TextLayout.field("advice", report.recommendation(), Math.min(110, Terminal.columns())));
         }
@@ -78,12 +77,12 @@ lines.add("");
         lines.add("");
         Table observed = report.observedLoad();
         if (observed != null) {
-lines.addAll(TextLayout.table(observed.columns(), observed.rows(), 1));
-lines.add("");
-}
-if (!report.placesKeys()) {
-return lines;
-}
+            lines.addAll(TextLayout.table(observed.columns(), observed.rows(), 1));
+            lines.add("");
+        }
+        if (!report.placesKeys()) {
+            return lines;
+        }
         Table nodes = report.nodes(output.verbose() ? Integer.MAX_VALUE : MAX_NODES);
         lines.addAll(TextLayout.table(nodes.columns(), nodes.rows(), 1));
         if (nodes.rows().size() < report.nodeCount()) {
