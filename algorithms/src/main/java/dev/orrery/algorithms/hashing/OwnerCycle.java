@@ -3,70 +3,54 @@ package dev.orrery.algorithms.hashing;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.LongStream;
 
 /** The owners of a ring's points or a table's slots, in the order in which a key's replicas are chosen. */
 final class OwnerCycle {
-    /** The steps per member after which searching each member's next place is cheaper than walking on. */
-    private static final int STEPS_PER_MEMBER = 4;
-
     private final int size;
     private final IntUnaryOperator ownerAt;
 
-    /** The places of each owner in ascending order; null until a walk is long. Threads may compute it twice. */
-    private volatile int @Nullable [][] placesByOwner;
+    /** Each place as {@code owner * size + place}, sorted. It is empty until a walk is long, and threads may compute it twice. */
+    private volatile long[] byOwner = {};
 
     OwnerCycle(int size, IntUnaryOperator ownerAt) {
         this.size = size;
         this.ownerAt = ownerAt;
     }
 
-    /** Adds the owners from a place on to a preference list, until it is full. The time does not depend on the weights. */
+    /** Fills a list with the owners from a place on. Heavy owners make a walk long, so it then jumps to each owner's next place. */
     List<Member> walk(int start, PreferenceList list) {
-        int place = start;
-        for (int steps = STEPS_PER_MEMBER * list.memberCount(); list.add(ownerAt.applyAsInt(place)); steps--) {
-            if (steps == 0) {
-                return search(place, list);
+        int owners = list.members.size();
+        for (int place = start, steps = 0; steps < 8 * owners; steps++, place = place + 1 == size ? 0 : place + 1) {
+            if (!list.add(ownerAt.applyAsInt(place))) {
+                return list.list();
             }
-            place = place + 1 == size ? 0 : place + 1;
+        }
+        if (byOwner.length == 0) {
+            byOwner = LongStream.range(0, size)
+                    .map(place -> (long) ownerAt.applyAsInt((int) place) * size + place)
+                    .sorted()
+                    .toArray();
+        }
+        long[] distances = new long[owners];
+        Arrays.setAll(distances, owner -> Math.floorMod(nextPlace((long) owner * size, start) - start, size));
+        Arrays.sort(distances);
+        for (long distance : distances) {
+            if (!list.add(ownerAt.applyAsInt((int) ((start + distance) % size)))) {
+                break;
+            }
         }
         return list.list();
     }
 
-    /** Adds the owners in the order of their next places. An owner may have no place. */
-    private List<Member> search(int start, PreferenceList list) {
-        int[][] byOwner = placesByOwner(list.memberCount());
-        long[] nextPlaces = new long[byOwner.length];
-        int count = 0;
-        for (int[] places : byOwner) {
-            if (places.length > 0) {
-                int found = Arrays.binarySearch(places, start);
-                int next = found < 0 ? -found - 1 : found;
-                nextPlaces[count++] = next < places.length ? places[next] : (long) size + places[0];
-            }
-        }
-        Arrays.sort(nextPlaces, 0, count);
-        int added = 0;
-        while (added < count && list.add(ownerAt.applyAsInt((int) (nextPlaces[added] % size)))) {
-            added++;
-        }
-        return list.list();
+    /** Returns the next place of the owner whose entries start at a base. For an owner without places, it is any place. */
+    private long nextPlace(long base, int start) {
+        long next = ceiling(base + start);
+        return (next < base + size ? next : ceiling(base)) % size;
     }
 
-    private int[][] placesByOwner(int owners) {
-        int[][] places = placesByOwner;
-        if (places == null) {
-            int[] counts = new int[owners];
-            for (int place = 0; place < size; place++) {
-                counts[ownerAt.applyAsInt(place)]++;
-            }
-            places = Arrays.stream(counts).mapToObj(int[]::new).toArray(int[][]::new);
-            for (int place = size - 1; place >= 0; place--) {
-                int owner = ownerAt.applyAsInt(place);
-                places[owner][--counts[owner]] = place;
-            }
-            placesByOwner = places;
-        }
-        return places;
+    private long ceiling(long entry) {
+        int found = Arrays.binarySearch(byOwner, entry);
+        return found >= 0 ? entry : ~found < size ? byOwner[~found] : Long.MAX_VALUE;
     }
 }

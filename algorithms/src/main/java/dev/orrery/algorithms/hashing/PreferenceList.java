@@ -11,7 +11,7 @@ final class PreferenceList {
     /** The number of members up to which a linear search is faster than a set. */
     private static final int FEW = 16;
 
-    private final Members members;
+    final Members members;
     private final int count;
     private final boolean acrossZones;
     private final List<Member> first;
@@ -30,10 +30,6 @@ final class PreferenceList {
         this.count = Math.min(count, members.size());
         this.acrossZones = acrossZones && members.zones() > 1;
         this.first = new ArrayList<>(this.count);
-    }
-
-    int memberCount() {
-        return members.size();
     }
 
     /** Returns how many distinct members the list may need to see. */

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.balance.BalanceReport;
-import dev.orrery.reports.balance.CacheSize;
+import dev.orrery.reports.balance.CacheReplay;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.SimulationInput;
 import dev.orrery.reports.balance.Threshold;
@@ -160,12 +160,8 @@ final class BalanceCommand extends Subcommand {
         }
         ChosenPlacement chosen = placementOptions.resolve(true, simulationOptions.isEnabled());
         SimulationInput simulated = simulationOptions.input(chosen);
-        BalanceRequest request = new BalanceRequest(
-                chosen,
-                keyOptions.replication(chosen),
-                limits,
-                simulated,
-                cacheSize == null ? null : CacheSize.parse(cacheSize));
+        CacheReplay caches = cacheSize == null ? null : new CacheReplay(cacheSize);
+        BalanceRequest request = new BalanceRequest(chosen, keyOptions.replication(chosen), limits, simulated, caches);
         BalanceReport.check(out, simulated != null);
         if (!keyOptions.hasFile()) {
             try (ProgressDisplay display = output.progress()) {

@@ -3,10 +3,9 @@ package dev.orrery.scenarios.placement;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.BalanceAnalysis;
 import dev.orrery.reports.balance.BalanceReport;
-import dev.orrery.reports.balance.CacheSize;
+import dev.orrery.reports.balance.CacheReplay;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.HitRates;
-import dev.orrery.reports.balance.KeyTrace;
 import dev.orrery.reports.balance.ObservedLoad;
 import dev.orrery.reports.balance.PolicyComparison;
 import dev.orrery.reports.balance.ReplayWindow;
@@ -48,14 +47,14 @@ import org.jspecify.annotations.Nullable;
  * A request for a load-balance report. Invalid input causes an {@link IllegalArgumentException}.
  *
  * @param simulated the simulation to run; null for none
- * @param cache the size of each node's cache; null to omit the hit rate
+ * @param caches the caches to replay the keys through; null to omit the hit rate
  */
 public record BalanceRequest(
         ChosenPlacement chosen,
         Replication replication,
         List<Threshold> limits,
         @Nullable SimulationInput simulated,
-        @Nullable CacheSize cache) {
+        @Nullable CacheReplay caches) {
     /** Smaller inputs are done before a progress bar would help. */
     private static final int MIN_KEYS_FOR_PROGRESS = 200_000;
 
@@ -69,11 +68,11 @@ public record BalanceRequest(
     public BalanceRequest {
         checkSize(chosen.placement());
         checkSize(chosen.then());
-        if (cache != null && replication.count() > 1) {
-            throw new IllegalArgumentException(
-                    "--cache-size keeps each key on one node, so it does not work with --replicas");
+        if (caches != null && (replication.count() > 1 || simulated != null)) {
+            throw new IllegalArgumentException("--cache-size does not work with --replicas or --simulate");
         }
-        if (chosen.then() != null && !chosen.hashesThroughout() && cache == null && simulated == null) {
+
+        if (chosen.then() != null && !chosen.hashesThroughout() && caches == null && simulated == null) {
             throw new IllegalArgumentException(
                     "a policy that does not hash gives a key no server, so no keys move. To see how the change affects"
                             + " the hit rate, add --cache-size. To see the load, give each file with --nodes");
@@ -98,8 +97,7 @@ public record BalanceRequest(
         ReplayWindow window = simulated == null ? null : simulated.window();
         Path path = keys.path();
         for (boolean anyBackend = false; ; anyBackend = true) {
-            TrafficReader reader =
-                    new TrafficReader(chosen, fields, log, anyBackend, window, cache == null ? null : new KeyTrace());
+            TrafficReader reader = new TrafficReader(chosen, fields, log, anyBackend, window, caches);
             try (InputStream file = keys.open()) {
                 long size = path == null ? 0 : Files.size(path);
                 return reader.read(watcher.apply(file, size));
@@ -141,7 +139,7 @@ public record BalanceRequest(
         try {
             byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
             KeyCounts keys = KeyCounts.read(KeyReader.wholeLines(new ByteArrayInputStream(bytes), ""));
-            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false, null);
+            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -169,7 +167,7 @@ public record BalanceRequest(
         ObservedLoad observed = ObservedLoad.of(chosen, traffic.served());
         List<String> warnings = new ArrayList<>(chosen.warnings());
         NodeGroup group = chosen.group();
-        if (chosen.assumed() && observed == null && simulated == null && cache == null) {
+        if (chosen.assumed() && observed == null && simulated == null && caches == null) {
             throw new IllegalArgumentException(group.otherBalancing()
                     + ". To see the real load, use a log that names its servers ($upstream_addr), or add"
                     + " --simulate. For the hit rate, add --cache-size. To see what hashing would do, add --algorithm "
@@ -183,9 +181,11 @@ public record BalanceRequest(
         BalanceAnalysis analysis = new BalanceAnalysis(
                 chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
         BalanceReport.Origin origin = origin(name, command, traffic, warnings, observed);
-        KeyTrace trace = traffic.trace();
-        HitRates hitRates = cache == null || trace == null ? null : new HitRates(analysis, trace, cache);
-        if (simulated == null) {
+        if (caches != null && !origin.uncertainties().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the hit rate is unknown: " + origin.uncertainties().get(0).text());
+        } else if (simulated == null) {
+            HitRates hitRates = caches == null ? null : new HitRates(analysis, caches);
             return new BalanceReport(analysis, limits, origin, null, observed, hitRates);
         }
         // The logged load shows where the requests went, but not where a setting such as a cookie would send them after
@@ -197,9 +197,8 @@ public record BalanceRequest(
                 .distinct()
                 .toList();
         SimulationReport simulation = new SimulationReport(
-                new PolicyComparison(chosen, simulated, activities.apply("simulating")), uncertainties, cache == null);
-        return new BalanceReport(
-                analysis, limits, origin.warning(simulation.warnings()), simulation, observed, hitRates);
+                new PolicyComparison(chosen, simulated, activities.apply("simulating")), uncertainties);
+        return new BalanceReport(analysis, limits, origin.warning(simulation.warnings()), simulation, observed, null);
     }
 
     private BalanceReport.Origin origin(
@@ -213,13 +212,14 @@ public record BalanceRequest(
         traffic.warnings().forEach(warning -> warnings.add(name + ": " + ControlCharacters.escape(warning)));
         // A log can confirm only the configuration that wrote it.
         Set<Caveat> caveats = new LinkedHashSet<>(
-                (observed != null && cache == null) || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
+                (observed != null && caches == null) || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
         caveats.addAll(chosen.thenCaveats());
         List<String> unmatched = observed == null ? List.of() : observed.doubts();
         warnings.addAll(unmatched);
         List<Caveat> doubts = Stream.concat(
                         unmatched.stream().map(Caveat::new),
-                        traffic.doubts().stream().map(doubt -> doubt.reworded(ControlCharacters::escape)))
+                        traffic.doubts().stream()
+                                .map(doubt -> new Caveat(ControlCharacters.escape(doubt.text()), doubt.isSimulated())))
                 .toList();
         return new BalanceReport.Origin(command, notes, warnings, doubts, List.copyOf(caveats));
     }

@@ -50,7 +50,7 @@ public final class PlacementChooser {
     private List<Caveat> thenCaveats = List.of();
     private @Nullable String keyField;
     private boolean assumed;
-    private @Nullable String thenPolicy;
+    private boolean thenHashes = true;
 
     /** The placement of one group of nodes. It has settings if the algorithm is a configurable load balancer. */
     private record Choice(
@@ -139,7 +139,7 @@ public final class PlacementChooser {
         if (same && algorithm != group.product()) {
             report(origin, group, first, false);
             thenCaveats = caveats;
-            thenPolicy = assumed ? firstGroup.policy() : null;
+            thenHashes = !assumed;
             if (algorithm == Algorithm.KAFKA
                     && group.members().size() < firstGroup.members().size()) {
                 warnings.add(origin + ": Kafka cannot remove partitions, so this change needs a new topic");
@@ -149,9 +149,8 @@ public final class PlacementChooser {
         Choice next = choose(group, algorithm, same ? first.settings() : null);
         thenCaveats = caveats(origin, group, next);
         report(origin, group, next, !next.description().equals(first.description()));
-        thenPolicy =
-                requested == null && group.otherBalancing() != null ? ControlCharacters.escape(group.policy()) : null;
-        if (thenPolicy != null && !assumed && !isReport) {
+        thenHashes = requested != null || group.otherBalancing() == null;
+        if (!thenHashes && !assumed && !isReport) {
             ambiguities.add(
                     origin + ": " + group.title() + " no longer hashes, so keys do not stay on one server. To see"
                             + " what hashing would do with its servers, add --algorithm " + algorithm);
@@ -181,15 +180,16 @@ public final class PlacementChooser {
         return renamed;
     }
 
-    private static List<Caveat> caveats(String origin, NodeGroup group, Choice choice) {
+    private List<Caveat> caveats(String origin, NodeGroup group, Choice choice) {
         if (choice.algorithm() != group.product()) {
             return List.of();
         }
         // With --algorithm, hashing replaces a policy such as least_conn, but an unknown setting may still apply.
-        Stream<Caveat> unknown =
-                Stream.ofNullable(group.unmodelled()).map(reason -> new Caveat(group.title() + " uses " + reason));
+        String reason = requested == null && !hasOtherPolicy(group) ? group.unsupported() : group.unmodelled();
+        Stream<Caveat> unknown = Stream.ofNullable(reason).map(text -> new Caveat(group.title() + " uses " + text));
         return Stream.concat(group.caveats().stream(), unknown)
-                .map(caveat -> caveat.reworded(text -> ControlCharacters.escape(origin + ": " + text)))
+                .map(caveat ->
+                        new Caveat(ControlCharacters.escape(origin + ": " + caveat.text()), caveat.isSimulated()))
                 .toList();
     }
 
@@ -201,7 +201,7 @@ public final class PlacementChooser {
                 settings,
                 first.placement(),
                 then,
-                thenPolicy,
+                thenHashes,
                 notes.stream().map(ControlCharacters::escape).toList(),
                 Stream.concat(ambiguities.stream(), warnings.stream())
                         .map(ControlCharacters::escape)

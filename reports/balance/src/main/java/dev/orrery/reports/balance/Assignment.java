@@ -115,28 +115,13 @@ final class Assignment {
         Assignment sample = limitedTo(SAMPLE);
         if (size() <= SAMPLE
                 || remaining instanceof BoundedLoads
+                || remaining.members().size() < replication().count()
                 || Movement.ofOwners(sample, sample.under(remaining)).needless() > 0) {
             return under(remaining);
         }
         int[] sameNode = indicesIn(remaining.members());
-        int[] next = new int[owners.length];
-        for (int key = 0; key < next.length; key++) {
-            int kept = sameNode[owners[key]];
-            next[key] = kept >= 0 ? kept : remaining.locate(hashes[key]);
-        }
-        Assignment after = new Assignment(subject, remaining, hashes, next, true);
-        if (hasReplicas()
-                && after.space == null
-                && remaining.members().size() >= replication().count()) {
-            after.replicas = replicasAmong(remaining, sameNode);
-        }
-        return after;
-    }
-
-    /** Returns the replicas after a failure. Only the keys that lost a replica are placed again. */
-    private int[] replicasAmong(Placement remaining, int[] sameNode) {
-        int count = replication().count();
         int[] next = Arrays.stream(replicas()).map(node -> sameNode[node]).toArray();
+        int count = next.length / size();
         for (int replica = 0; replica < next.length; replica++) {
             if (next[replica] < 0) {
                 int place = replica - replica % count;
@@ -145,7 +130,10 @@ final class Assignment {
                 }
             }
         }
-        return next;
+        int[] first = IntStream.range(0, size()).map(key -> next[key * count]).toArray();
+        Assignment after = new Assignment(subject, remaining, hashes, first, true);
+        after.replicas = next;
+        return after;
     }
 
     /** Places the keys of a server that refuses connections, but that stays on HAProxy's ring because it has no health check. */

@@ -172,14 +172,10 @@ public final class BalanceAnalysis {
         return new WhatIf(name, next.placement(), owners, replicas, next.loads());
     }
 
-    Assignment afterFailure(String name, List<String> nodes) {
-        return input.rules().failover(name) == ProxyRules.Failover.REDISPATCHED
+    private WhatIf failure(String name, List<String> nodes) {
+        Assignment next = input.rules().failover(name) == ProxyRules.Failover.REDISPATCHED
                 ? current.afterRedispatch(name)
                 : current.afterFailure(input.placement().failing(nodes));
-    }
-
-    private WhatIf failure(String name, List<String> nodes) {
-        Assignment next = afterFailure(name, nodes);
         Movement owners = Movement.ofOwners(current, next);
         return new WhatIf(name, input.placement(), owners, owners, next.loads());
     }

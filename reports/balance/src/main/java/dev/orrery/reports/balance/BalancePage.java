@@ -7,10 +7,10 @@ import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
+import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.version.Version;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** The HTML report: conclusions first, then the evidence, and the inputs last. */
 final class BalancePage {
@@ -25,10 +25,8 @@ final class BalancePage {
     private final BalancePlots plots;
 
     private final List<Plot> ofRing;
-    private final @Nullable Plot ofHits;
 
-    BalancePage(BalanceReport report, BalanceAnalysis analysis, List<Plot> ofRing, @Nullable Plot ofHits) {
-        this.ofHits = ofHits;
+    BalancePage(BalanceReport report, BalanceAnalysis analysis, List<Plot> ofRing) {
         this.ofRing = ofRing;
         this.report = report;
         this.analysis = analysis;
@@ -47,28 +45,21 @@ final class BalancePage {
             page.verdict(report.verdict(), checked + report.qualifier());
             report.verdicts().forEach(verdict -> page.check(report.verdict(verdict), verdict.text()));
         }
-        List<String> headlines = report.headlines();
-        page.headline(headlines.get(0));
-        if (headlines.size() > 1) {
-            page.paragraph(String.join(" ", headlines.subList(1, headlines.size())));
-        }
-        if (simulation == null) {
-            recommendation();
-        }
-        if (ofHits != null) {
-            hitRates(ofHits);
-        }
         if (simulation != null) {
             simulation(simulation);
-        }
-        if (simulation == null && report.observed != null) {
+        } else if (report.hits != null) {
+            hitRates(report.hits);
+        } else if (report.observed != null) {
             observed(report.observed);
-        } else if (report.placesKeys()) {
+        }
+        if (report.placesKeys()) {
             summary();
             load();
             ring();
             hotKeys();
-            changes();
+            if (analysis.input.hashesThroughout()) {
+                changes();
+            }
             failures();
             algorithms();
         }
@@ -81,29 +72,18 @@ final class BalancePage {
         return page.html();
     }
 
-    private void recommendation() {
-        page.markup()
-                .open("p")
-                .element("strong", "Recommendation: ")
-                .text(report.recommendation())
-                .close();
-    }
-
-    private void hitRates(Plot plot) {
+    private void hitRates(HitRateReport hits) {
+        page.headline(report.headline());
+        page.paragraph(report.recommendation());
         page.lead("hit-rate", "Hit rate");
-        page.chart(plot);
-        report.hitRates().forEach(page::table);
-        page.note(
-                "The origin load is the number of misses, divided by the present number. 'Directly after' is the moment before any cache has refilled.");
-        page.note("In this replay, " + String.join("; ", report.cacheModel()) + ".");
+        page.chart(hits.plot());
+        hits.sheets().forEach(sheet -> table(sheet, MAX_ROWS));
+        page.note("The origin load is the number of misses, as a multiple of the present number.");
     }
 
     private void observed(ObservedLoad observed) {
-        if (ofHits != null) {
-            page.section("logged", "Logged load");
-            page.table(observed.sheet().table(Integer.MAX_VALUE));
-            return;
-        }
+        page.headline(report.headline());
+        page.paragraph(report.recommendation());
         page.tile(
                 "requests, max/mean",
                 times(observed.load().maxOverMean()),
@@ -114,7 +94,9 @@ final class BalancePage {
     }
 
     private void simulation(SimulationReport simulation) {
-
+        List<String> headlines = simulation.headlines();
+        page.headline(headlines.get(0));
+        page.paragraph(String.join(" ", headlines.subList(1, headlines.size())));
         simulation.keyNumbers().forEach((name, value) -> page.tile(name, value, "with your policy"));
         page.lead("simulation", "Predictions");
         page.table(simulation.table());
@@ -134,15 +116,19 @@ final class BalancePage {
     }
 
     private void summary() {
-        if (report.simulation() != null || ofHits != null) {
+        if (report.simulation() == null && report.hits == null) {
+            page.headline(report.headline());
+        } else {
             page.section("summary", "Balance");
             page.paragraph(findings.balance(!report.origin().uncertainties().isEmpty()));
         }
-        if (report.simulation() != null) {
-            recommendation();
-        }
+        Markup markup = page.markup();
         findings.otherImbalances().forEach(page::paragraph);
         findings.method().ifPresent(method -> page.note("Computed with " + method + "."));
+        markup.open("p")
+                .element("strong", "Recommendation: ")
+                .text(report.recommendation())
+                .close();
         analysis.loads.forEach((name, load) -> page.tile(
                 name + ", max/mean",
                 times(load.maxOverMean()),
@@ -191,9 +177,6 @@ final class BalancePage {
     }
 
     private void changes() {
-        if (!analysis.input.hashesThroughout()) {
-            return;
-        }
         page.section("changes", "Node changes");
         page.note(
                 "A moved key means a cache miss or data to copy. A placement that gives a node less than its fair share can"

@@ -61,11 +61,7 @@ public final class BalanceReport {
     private final String recommendation;
     private final @Nullable SimulationReport simulation;
     final @Nullable ObservedLoad observed;
-
-    /** Null without a cache size, or if the input is in doubt. */
     final @Nullable HitRateReport hits;
-
-    private final boolean withholdsHits;
 
     /**
      * Checks the thresholds and works out a recommendation.
@@ -79,35 +75,23 @@ public final class BalanceReport {
             @Nullable SimulationReport simulation,
             @Nullable ObservedLoad observed,
             @Nullable HitRates hitRates) {
-        withholdsHits = hitRates != null && !origin.uncertainties().isEmpty();
-        hits = hitRates == null || withholdsHits ? null : new HitRateReport(hitRates);
+        hits = hitRates == null ? null : new HitRateReport(hitRates);
         this.observed = observed;
         this.simulation = simulation;
         this.analysis = analysis;
         this.origin = origin;
         tables = new BalanceTables(analysis);
         findings = new Findings(analysis);
-        thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis, observed, hitRates, withholdsHits)));
+        thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis, observed, hitRates)));
         goals = new Goals(analysis, thresholds);
-        recommendation = advice();
-    }
-
-    private String advice() {
-        if (!origin.doubts().isEmpty() || (withholdsHits && !analysis.input.hashesThroughout())) {
-            return "Resolve the warning about the input first, because the real servers may have another load.";
-        }
-        return Optional.ofNullable(hits)
-                .flatMap(HitRateReport::advice)
-                .orElseGet(
-                        () -> analysis.input.hashesThroughout()
-                                ? Recommendation.of(
-                                        analysis,
-                                        goals,
-                                        verdicts,
-                                        !origin.caveats().isEmpty())
-                                : simulation != null
-                                        ? String.join(" ", simulation.headlines())
-                                        : "Add --simulate to see the headroom, and to compare policies with a slow or dead server. If the servers are caches, add --cache-size.");
+        recommendation = !origin.doubts().isEmpty()
+                ? "Resolve the warning about the input first, because the real servers may have another load."
+                : analysis.input.hashesThroughout()
+                        ? Recommendation.of(
+                                analysis, goals, verdicts, !origin.caveats().isEmpty())
+                        : hits != null
+                                ? hits.advice()
+                                : "Add --simulate to see the headroom and to compare policies, or --cache-size to see the hit rate.";
     }
 
     /** Returns whether each key has a node, without which the report has no tables of keys. */
@@ -115,21 +99,13 @@ public final class BalanceReport {
         return !analysis.input.assumed();
     }
 
-    /** Returns how the caches were modelled; empty without hit rates. */
-    public List<String> cacheModel() {
-        return hits == null ? List.of() : hits.method();
-    }
-
-    /** Returns the tables of hit rates that have rows. */
-    public List<Table> hitRates() {
-        return hitSheets().stream()
-                .filter(sheet -> sheet.size() > 0)
+    /** Returns the tables that need no placement: the logged load of servers that do not hash, and the hit rates. */
+    public List<Table> trafficTables() {
+        return Stream.concat(
+                        Stream.ofNullable(observed).map(ObservedLoad::sheet),
+                        hits == null ? Stream.empty() : hits.sheets().stream())
                 .map(sheet -> sheet.table(Integer.MAX_VALUE))
                 .toList();
-    }
-
-    private List<Sheet<?>> hitSheets() {
-        return hits == null ? List.of() : List.of(hits.policies(), hits.effects());
     }
 
     /** Returns what was detected in the input, and how a report without keys was computed. */
@@ -150,7 +126,9 @@ public final class BalanceReport {
 
     /** Returns what the report takes for granted. */
     public List<String> assumptions() {
-        return findings.assumptions();
+        return Stream.concat(
+                        findings.assumptions().stream(), hits == null ? Stream.empty() : hits.assumptions().stream())
+                .toList();
     }
 
     /** Returns the algorithm and the size of the input, in one line. */
@@ -158,20 +136,13 @@ public final class BalanceReport {
         return observed != null ? observed.subject() : findings.subject();
     }
 
-    /** Returns the main results: any hit rates, and then the simulation or the load. */
-    public List<String> headlines() {
-        List<String> lines = new ArrayList<>(hits == null ? List.of() : hits.headlines());
-        if (withholdsHits) {
-            lines.add("The hit rate is unknown, because of the input: " + uncertainty() + ".");
-        }
-        if (simulation != null) {
-            lines.addAll(simulation.headlines());
-        } else if (observed != null) {
-            lines.add(observed.headline());
-        } else if (placesKeys()) {
-            lines.add(findings.balance(!origin.uncertainties().isEmpty()));
-        }
-        return lines;
+    /** Returns the main result, in one sentence. */
+    public String headline() {
+        return hits != null
+                ? hits.headline()
+                : observed != null
+                        ? observed.headline()
+                        : findings.balance(!origin.uncertainties().isEmpty());
     }
 
     /** Returns the words that qualify the verdict if it is about no real keys, or about hashing that the nodes do not use. */
@@ -215,12 +186,7 @@ public final class BalanceReport {
                 .orElse(
                         analysis.isKeyless
                                 ? "a result is too close to its limit to decide with generated keys: add --keys"
-                                : "the warm-up did not fill the caches, so the real hit rate may meet its limit: use a longer log");
-    }
-
-    /** Returns the logged load of servers that do not hash, or null. It replaces the hypothetical placement. */
-    public @Nullable Table observedLoad() {
-        return observed == null ? null : observed.sheet().table(Integer.MAX_VALUE);
+                                : "the log does not fill the caches, so the real hit rate may be higher: use a longer log");
     }
 
     /** Returns the number of nodes. */
@@ -281,12 +247,10 @@ public final class BalanceReport {
         json.put("passed", verdict() == Verdict.PASS);
         json.put("doubts", origin.uncertainties().stream().map(Caveat::text).toList());
         json.put("observed", observed == null ? null : observed.sheet().json());
-        json.put("hitRates", hits == null ? null : hits.policies().json());
-        json.put("hitRateChanges", hits == null ? null : hits.effects().json());
+        json.put("hitRates", hits == null ? null : hits.sheets().get(0).json());
+        json.put("hitRateChanges", hits == null ? null : hits.sheets().get(1).json());
         json.put("simulation", simulation == null ? null : simulation.json());
-        json.put(
-                "assumptions",
-                Stream.concat(assumptions().stream(), cacheModel().stream()).toList());
+        json.put("assumptions", assumptions());
         json.put("notes", notes());
         json.put("warnings", origin.warnings());
         return JsonText.of(json);
@@ -360,7 +324,7 @@ public final class BalanceReport {
      */
     public Path write(Path directory, boolean charts) throws FolderException {
         try (Draft draft = Draft.begin(directory, OutputKind.BALANCE)) {
-            List<Sheet<?>> sheets = new ArrayList<>(hitSheets());
+            List<Sheet<?>> sheets = new ArrayList<>(hits == null ? List.of() : hits.sheets());
             if (placesKeys()) {
                 sheets.addAll(List.of(
                         tables.nodes(Integer.MAX_VALUE),
@@ -387,15 +351,16 @@ public final class BalanceReport {
                     : Stream.of(ring.ring(), ring.sizes(goals), ring.change())
                             .flatMap(Optional::stream)
                             .toList();
-            Optional<Plot> ofHits = Optional.ofNullable(hits).map(HitRateReport::plot);
-            draft.write(RunFolder.REPORT, new BalancePage(this, analysis, ofRing, ofHits.orElse(null)).html());
+            draft.write(RunFolder.REPORT, new BalancePage(this, analysis, ofRing).html());
             List<Plot> plots = new ArrayList<>(placesKeys() ? new BalancePlots(analysis).all() : List.of());
             plots.addAll(ofRing);
-            ofHits.ifPresent(plots::add);
             if (simulation != null) {
                 draft.write("simulation.csv", simulation.sheet().csv());
                 draft.write(ProxyScenario.FILE, simulation.scenario());
                 plots.add(simulation.plot());
+            }
+            if (charts && hits != null) {
+                plots.add(hits.plot());
             }
             if (charts) {
                 PlotFiles.write(draft, PlotFiles.of(plots, Figure.WIDTH));

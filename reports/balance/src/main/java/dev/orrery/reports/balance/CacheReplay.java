@@ -1,99 +1,117 @@
 package dev.orrery.reports.balance;
 
-import java.util.Arrays;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** A replay of requests through one LRU cache per node. The first half warms the caches, and the second half is measured. */
-final class CacheReplay {
+import dev.orrery.algorithms.hashing.HashFunction;
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.language.keys.Sizes;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+
+/** A replay of a file's requests through one LRU cache per node. The first half warms the caches, and the second half is measured. */
+public final class CacheReplay {
     /**
-     * The outcome of the measured requests.
+     * The outcome of the measured requests, as fractions of them.
      *
      * @param cold the misses in caches that were not full yet, which earlier traffic might have prevented
      */
-    record Result(int requests, int misses, int cold) {
-        double hitRate() {
-            return 1 - (double) misses / requests;
-        }
-
-        /** Returns the hit rate that the best warm-up would give. */
-        double upperBound() {
-            return 1 - (double) (misses - cold) / requests;
-        }
-
-        /** Returns whether a longer warm-up could raise the hit rate by more than one percentage point. */
+    record Result(double hitRate, double cold) {
         boolean isLowerBound() {
-            return cold > requests / 100;
+            return cold > 0.01;
         }
     }
 
-    private final KeyTrace trace;
-    private final long[] sizes;
-    private final int[] asked;
+    final long size;
+    final boolean isBytes;
+    int requests;
 
-    /** The requests that reach each node, in order. A request that only looks at the cache is stored as its complement. */
-    private final int[][] visits;
+    /** The key of each request. As in {@code KeyCounts}, keys are numbered in order of first appearance. */
+    int[] keys = new int[1024];
+
+    /** The space that each key needs in a cache. */
+    long[] sizes = new long[1024];
+
+    private final Map<Long, Integer> numbers = new LinkedHashMap<>();
+    private final BitSet uncacheable = new BitSet();
+
+    /** Creates an empty replay for caches of a size such as {@code 10000} keys or {@code 64MiB}. */
+    public CacheReplay(String text) {
+        isBytes = text.matches("\\d{1,9} ?[A-Za-z]+");
+        size = isBytes ? Sizes.parse(text) : text.matches("\\d{1,12}") ? Long.parseLong(text) : 0;
+        if (size < 1 || size > 1L << 47) {
+            throw new IllegalArgumentException(
+                    "--cache-size must be a number of keys, or from 1B to 128TiB, not '" + text + "'");
+        }
+    }
+
+    /** Appends a request. A key's size is its largest response, because a 304 or a 206 is not the whole entry. */
+    void add(String key, long bytes, boolean isCacheable) {
+        int number = numbers.computeIfAbsent(HashFunction.XXH64.of(key.getBytes(ISO_8859_1)), unused -> numbers.size());
+        keys = requests < keys.length ? keys : Arrays.copyOf(keys, 2 * requests);
+        sizes = number < sizes.length ? sizes : Arrays.copyOf(sizes, 2 * number);
+        sizes[number] = isBytes ? Math.max(sizes[number], bytes) : 1;
+        uncacheable.set(requests, !isCacheable);
+        keys[requests++] = number;
+    }
+
+    String describeSize() {
+        return isBytes ? Format.bytes(size) : Format.count(size, "key");
+    }
 
     /**
-     * Prepares a replay.
+     * Returns the result for each size of the caches.
      *
-     * @param sizes the space that each entry needs
-     * @param served the node of each request, which then stores its entry
+     * @param served the node of each request, which then stores its key
      * @param asked the node whose cache decides whether each request counts as a hit
      */
-    CacheReplay(KeyTrace trace, long[] sizes, int[] served, int[] asked) {
-        this.trace = trace;
-        this.sizes = sizes;
-        this.asked = asked;
-        int nodes = 1
-                + IntStream.concat(Arrays.stream(served), Arrays.stream(asked))
-                        .max()
-                        .orElseThrow();
-        IntStream.Builder[] byNode =
-                Stream.generate(IntStream::builder).limit(nodes).toArray(IntStream.Builder[]::new);
-        for (int request = 0; request < served.length; request++) {
-            byNode[served[request]].add(request);
-            if (asked[request] != served[request]) {
-                byNode[asked[request]].add(~request);
-            }
+    LongFunction<Result> through(IntUnaryOperator served, IntUnaryOperator asked) {
+        Map<Integer, IntStream.Builder> byNode = new LinkedHashMap<>();
+        for (int request = 0; request < requests; request++) {
+            // A visit is the complement of its request if it only looks at the cache. It precedes the visit that stores
+            // the key.
+            byNode.computeIfAbsent(asked.applyAsInt(request), node -> IntStream.builder())
+                    .add(~request);
+            byNode.computeIfAbsent(served.applyAsInt(request), node -> IntStream.builder())
+                    .add(request);
         }
-        visits = Arrays.stream(byNode).map(node -> node.build().toArray()).toArray(int[][]::new);
+        int[][] visits =
+                byNode.values().stream().map(node -> node.build().toArray()).toArray(int[][]::new);
+        return capacity -> run(visits, capacity);
     }
 
-    static int warmUp(KeyTrace trace) {
-        return trace.size() / 2;
-    }
-
-    /** Replays one node after the other. A cache holds the entries of its visits from the oldest on, so it needs no list. */
-    Result run(long capacity) {
-        int[] lastVisit = new int[sizes.length];
+    /** Replays one node after the other. A cache holds the keys of its visits from the oldest on, so it needs no list. */
+    private Result run(int[][] visits, long capacity) {
+        int[] lastVisit = new int[numbers.size()];
         Arrays.fill(lastVisit, -1);
-        int warmUp = warmUp(trace);
-        int misses = 0;
-        int cold = 0;
+        double hits = 0;
+        double cold = 0;
         for (int node = 0, first = 0; node < visits.length; first += visits[node++].length) {
             int[] own = visits[node];
-            int oldest = 0;
             long used = 0;
-            for (int visit = 0; visit < own.length; visit++) {
+            for (int visit = 0, oldest = 0; visit < own.length; visit++) {
                 int request = Math.max(own[visit], ~own[visit]);
-                int entry = trace.entry(request);
-                boolean fits = trace.isCacheable(request) && sizes[entry] <= capacity;
-                boolean isHit = fits && lastVisit[entry] >= first + oldest;
-                if (!isHit && request >= warmUp && asked[request] == node) {
-                    misses++;
-                    cold += fits && oldest == 0 ? 1 : 0;
-                }
-                if (fits && own[visit] >= 0) {
-                    lastVisit[entry] = first + visit;
-                    used += isHit ? 0 : sizes[entry];
+                int key = keys[request];
+                boolean isHit = lastVisit[key] >= first + oldest;
+                if (uncacheable.get(request) || sizes[key] > capacity) {
+                    continue;
+                } else if (own[visit] >= 0) {
+                    lastVisit[key] = first + visit;
+                    used += isHit ? 0 : sizes[key];
+                } else if (request >= requests / 2) {
+                    hits += isHit ? 1 : 0;
+                    cold += !isHit && oldest == 0 ? 1 : 0;
                 }
                 for (; used > capacity; oldest++) {
-                    int old = trace.entry(Math.max(own[oldest], ~own[oldest]));
+                    int old = keys[Math.max(own[oldest], ~own[oldest])];
                     used -= lastVisit[old] == first + oldest ? sizes[old] : 0;
                 }
             }
         }
-        return new Result(trace.size() - warmUp, misses, cold);
+        return new Result(hits / (requests - requests / 2), cold / (requests - requests / 2));
     }
 }

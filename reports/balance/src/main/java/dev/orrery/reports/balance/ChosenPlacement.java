@@ -11,7 +11,6 @@ import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.scenarios.invocation.UsageException;
-import dev.orrery.sim.history.ControlCharacters;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param description the algorithm and its settings, such as {@code nginx (hash consistent)}
  * @param settings the settings of a configurable load balancer; null for other algorithms
  * @param then the placement for the nodes of {@code --then}, which may use another hash function
- * @param thenPolicy the policy after the change if it does not hash, so that only the nodes of {@code then} count
+ * @param thenHashes whether the configuration after the change hashes; otherwise, only the nodes of {@code then} count
  * @param notes what was detected in the node files
  * @param warnings reasons why the result may not be what the user meant
  * @param caveats the reasons why the product may not place keys as {@code placement} does
@@ -43,7 +42,7 @@ public record ChosenPlacement(
         @Nullable BalancerSettings settings,
         Placement placement,
         @Nullable Placement then,
-        @Nullable String thenPolicy,
+        boolean thenHashes,
         List<String> notes,
         List<String> warnings,
         List<Caveat> caveats,
@@ -91,12 +90,12 @@ public record ChosenPlacement(
 
     /** Returns whether each key has a node, now and after a planned change. */
     public boolean hashesThroughout() {
-        return !assumed && thenPolicy == null;
+        return !assumed && thenHashes;
     }
 
     /** Returns the present policy or algorithm in words. */
     String policy() {
-        return assumed ? ControlCharacters.escape(group.policy()) : description;
+        return assumed ? group.rules().options().getOrDefault("policy", "logged load") : description;
     }
 
     /** Returns the same choice for other nodes. */
@@ -107,7 +106,7 @@ public record ChosenPlacement(
                 settings,
                 other,
                 then,
-                thenPolicy,
+                thenHashes,
                 notes,
                 warnings,
                 caveats,

@@ -33,13 +33,9 @@ record Findings(BalanceAnalysis analysis) {
                 + " most loaded node, "
                 + load.mostLoaded() + (assumed ? ", would get " : ", gets ")
                 + times(load.maxOverMean())
-                + " its fair share of " + named(name) + "."
+                + " its fair share of " + name + "."
                 + load.aboutIdleNodes(name.equals(Threshold.REQUESTS) ? "No request maps to" : "No key maps to")
                 + (uncertain ? " The real load may differ: see the warning." : "");
-    }
-
-    private String named(String load) {
-        return analysis.current.hasReplicas() && !load.equals(Threshold.REPLICAS) ? load + " as the first node" : load;
     }
 
     /** Points out an imbalance of bytes or of first nodes that the headline would hide. */
@@ -101,12 +97,12 @@ record Findings(BalanceAnalysis analysis) {
         List<String> lines = new ArrayList<>();
         for (WhatIf change : analysis.changes) {
             Movement moved = change.replicas();
-            String worst = analysis.mainLoad();
+
             lines.add(change.name() + ": " + percent(moved.fractionOfKeys()) + " of " + analysis.movedItems()
                     + " move (" + percent(moved.needless()) + " needlessly; the minimum for an even load is "
                     + percent(moved.minimum()) + "), then max/mean is "
                     + times(analysis.mainLoad(change).maxOverMean())
-                    + (analysis.current.hasReplicas() ? " for " + named(worst) : ""));
+                    + (analysis.current.hasReplicas() ? " for replicas" : ""));
         }
         analysis.untriedChanges.forEach(reason -> lines.add("not tried: " + reason));
         return lines;

@@ -10,14 +10,11 @@ import dev.orrery.reports.balance.Sheet.Kind;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
-import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
-import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,147 +23,88 @@ record HitRateReport(HitRates rates) {
     /** The gain in the hit rate that is worth a change of policy. */
     private static final double CLEAR_GAIN = 0.03;
 
-    /** Returns the hit rate, and the cost of the planned change and of the failure. */
-    List<String> headlines() {
-        Policy other =
-                rates.policies.get(rates.hashing.equals(rates.yours) ? 1 : rates.policies.indexOf(rates.hashing));
-        List<String> lines = new ArrayList<>(
-                List.of("With " + rates.size + " per cache, the hit rate is " + words(rates.yours.result()) + ". With "
-                        + other.name() + ", it would be " + words(other.result()) + "."));
-        rates.effects.stream()
-                .filter(effect -> rates.analysis.input.then() != null
-                        || effect.equals(rates.effects.get(rates.effects.size() - 1)))
-                .forEach(effect -> lines.add(cost(effect)));
-        return lines;
+    String headline() {
+        Policy other = rates.policies.get(1);
+        return "With " + rates.replay.describeSize() + " per cache, the hit rate is " + text(rates.now()) + ". With "
+                + other.name() + ", it would be " + text(other.result()) + ".";
     }
 
-    private String cost(Effect effect) {
-        Double first = origin(effect.directly());
-        Double later = origin(effect.warm());
-        return "After '" + effect.name() + "', "
-                + (first == null || later == null
-                        ? "the hit rate is " + words(effect.directly()) + " at first, and " + words(effect.warm())
-                        : "the origin gets " + times(first) + " its requests at first, and " + times(later))
-                + " once the caches are warm.";
-    }
-
-    /** Returns the advice to hash, if that clearly raises the hit rate, or else to use a log that can show it. */
-    Optional<String> advice() {
-        Result now = rates.yours.result();
-        Result hashed = rates.hashing.result();
-        if (hashed.hitRate() >= now.upperBound() + CLEAR_GAIN) {
-            return Optional.of(
-                    "Hash the " + (rates.trace.hasOtherEntries() ? "URL" : "key") + ", which raises the hit rate from "
-                            + words(now) + " to " + words(hashed) + ". The busiest node then gets "
-                            + times(Objects.requireNonNull(rates.hashing.load()).maxOverMean())
-                            + " its fair share of requests.");
+    /** Returns the advice for a report in which one policy does not hash. */
+    String advice() {
+        boolean hashes = !rates.analysis.input.assumed();
+        Result spread = rates.policies.get(hashes ? 1 : 0).result();
+        Result hashed = rates.policies.get(hashes ? 0 : 1).result();
+        if (hashed.hitRate() >= spread.hitRate() + spread.cold() + CLEAR_GAIN) {
+            return (hashes ? "Keep" : "Use") + " hashing, which raises the hit rate from " + text(spread) + " to "
+                    + text(hashed) + ". Its busiest node gets "
+                    + times(rates.analysis.usage().requests().maxOverMean()) + " its fair share of requests.";
         }
-        return Optional.of(
-                        now.isLowerBound() || hashed.isLowerBound()
-                                ? "Use a longer log, because this one does not fill the caches."
-                                : "Hashing raises the hit rate by less than " + Math.round(100 * CLEAR_GAIN)
-                                        + " percentage points, so these caches do not need it.")
-                .filter(unused -> !rates.analysis.input.hashesThroughout());
+        return spread.isLowerBound() || hashed.isLowerBound()
+                ? "Use a longer log, because this log does not fill the caches."
+                : "These caches do not need hashing, because it gains less than " + percent(CLEAR_GAIN)
+                        + " of the requests.";
     }
 
-    /** Returns how the caches and their cold start were modelled. */
-    List<String> method() {
-        List<String> lines = new ArrayList<>();
-        lines.add("the first " + Format.count(CacheReplay.warmUp(rates.trace), "request")
-                + " warm the caches, and the other "
-                + Format.count(rates.yours.result().requests()) + " are measured");
-        lines.add("each node has an LRU cache of " + rates.size + (rates.trace.hasOtherEntries() ? " by URL" : "")
-                + "; entries never expire, and are not copied when nodes change");
-        if (rates.analysis.input.assumed() && !rates.yours.name().equals(HitRates.ROUND_ROBIN)) {
-            lines.add(rates.yours.name() + " ignores the key, and is replayed as round robin");
-        }
-        if (rates.policies.stream().anyMatch(policy -> policy.result().isLowerBound())) {
-            lines.add(">= marks a lower bound, because the warm-up did not fill those caches");
-        }
-        return lines;
+    List<String> assumptions() {
+        return List.of(
+                "each node has an LRU cache, whose entries never expire and are not copied when nodes change",
+                "a policy that ignores the key spreads it as round robin does",
+                "the first " + Format.count(rates.replay.requests / 2, "request")
+                        + " only warm the caches; >= marks a hit rate for which they did not fill them");
     }
 
-    Sheet<Policy> policies() {
-        return new Sheet<>("hit-rates", rates.policies)
-                .column("policy", "policy", Kind.TEXT, Policy::name)
-                .column(
-                        "note",
-                        "note",
-                        Kind.TEXT,
-                        policy -> policy.equals(rates.yours) && rates.analysis.input.isConfigured() ? "yours" : "")
-                .text("hit rate", policy -> cell(policy.result()))
-                .raw("hitRate", policy -> policy.result().hitRate())
-                .raw("upperBound", policy -> policy.result().upperBound())
-                .raw("misses", policy -> policy.result().misses())
-                .column("originLoad", "origin load", Kind.RATIO, policy -> origin(policy.result()))
-                .column(
-                        "maxOverMean",
-                        "requests max/mean",
-                        Kind.RATIO,
-                        policy -> policy.load() == null ? null : policy.load().maxOverMean());
-    }
-
-    Sheet<Effect> effects() {
-        return new Sheet<>("hit-rate-changes", rates.effects)
+    /** Returns the table of policies, and the table of changes. */
+    List<Sheet<?>> sheets() {
+        Sheet<Policy> policies =
+                new Sheet<>("hit-rates", rates.policies).column("policy", "policy", Kind.TEXT, Policy::name);
+        addColumns(policies, "", "", Policy::result);
+        Sheet<Effect> effects = new Sheet<>("hit-rate-changes", rates.effects)
                 .column("change", "change", Kind.TEXT, Effect::name)
-                .text("hit rate before", effect -> cell(rates.yours.result()))
-                .text("directly after", effect -> cell(effect.directly()))
-                .text("warm again", effect -> cell(effect.warm()))
-                .raw("before", effect -> rates.yours.result().hitRate())
-                .raw("directlyAfter", effect -> effect.directly().hitRate())
-                .raw("warm", effect -> effect.warm().hitRate())
-                .column("originLoadAtFirst", "origin load at first", Kind.RATIO, effect -> origin(effect.directly()))
-                .column("originLoadWarm", "when warm", Kind.RATIO, effect -> origin(effect.warm()))
-                .column("refillMisses", "misses to refill", Kind.COUNT, Effect::refill);
+                .text("hit rate before", effect -> text(rates.now()));
+        addColumns(effects, "AtFirst", " at first", Effect::directly);
+        addColumns(effects, "Warm", " when warm", Effect::warm);
+        return List.of(policies, effects);
+    }
+
+    private <T> void addColumns(Sheet<T> sheet, String field, String heading, Function<T, Result> result) {
+        sheet.text("hit rate" + heading, result.andThen(HitRateReport::text))
+                .raw("hitRate" + field, result.andThen(Result::hitRate))
+                .raw("coldMisses" + field, result.andThen(Result::cold))
+                .column("originLoad" + field, "origin load" + heading, Kind.RATIO, result.andThen(this::origin));
     }
 
     /** Returns the misses as a multiple of the present misses; null if either is unknown. */
     private @Nullable Double origin(Result result) {
-        Result now = rates.yours.result();
-        return now.misses() == 0 || now.isLowerBound() || result.isLowerBound()
-                ? null
-                : (Double) ((double) result.misses() / now.misses());
+        Result now = rates.now();
+        boolean isKnown = now.hitRate() < 1 && !now.isLowerBound() && !result.isLowerBound();
+        return isKnown ? (Double) ((1 - result.hitRate()) / (1 - now.hitRate())) : null;
     }
 
-    private static String cell(Result result) {
+    private static String text(Result result) {
         return (result.isLowerBound() ? ">=" : "") + percent(result.hitRate());
     }
 
-    private static String words(Result result) {
-        return (result.isLowerBound() ? "at least " : "") + percent(result.hitRate());
-    }
-
-    /** Draws each policy from a sixteenth of the size to 16 times the size. A line is dashed where it is only a lower bound. */
-    Plot plot() {
-        long own = rates.size.amount();
-        double unit = rates.size.isBytes() ? 1e6 : 1;
-        long[] sizes = IntStream.rangeClosed(-4, 4)
-                .mapToLong(step -> Math.max(1, Math.round(Math.scalb((double) own, step))))
-                .distinct()
-                .toArray();
+    /** Draws each policy from a sixteenth of the size to 16 times the size. */
+    LinePlot plot() {
+        long own = rates.replay.size;
+        double unit = rates.replay.isBytes ? 1e6 : 1;
+        List<Long> sizes = IntStream.rangeClosed(0, 8)
+                .mapToObj(step -> Math.max(1, (own << step) / 16))
+                .toList();
         List<Line> lines = new ArrayList<>();
         for (Policy policy : rates.policies) {
-            List<Point> points = new ArrayList<>();
-            int exact = 0;
-            for (long size : sizes) {
-                Result result = policy.bySize().apply(size);
-                points.add(new Point(size / unit, Math.round(1000 * result.hitRate()) / 10.0));
-                exact = result.isLowerBound() ? exact : points.size();
-            }
-            lines.add(new Line(policy.name(), Stroke.MEASURED, points.subList(0, exact)));
-            if (exact < points.size()) {
-                lines.add(new Line(
-                        "lower bound", Stroke.EXPECTED, points.subList(Math.max(0, exact - 1), points.size())));
-            }
+            lines.add(Line.of(
+                    policy.name(),
+                    Stroke.MEASURED,
+                    sizes,
+                    size -> size / unit,
+                    size -> 100 * policy.bySize().apply(size).hitRate()));
         }
-        lines.add(new Line(
-                "your size: " + rates.size,
-                Stroke.LINE,
-                List.of(new Point(own / unit, 0), new Point(own / unit, 100))));
+        lines.add(Line.of("your size", Stroke.LINE, List.of(0, 100), y -> own / unit, y -> y));
         return new LinePlot(
                 "hit-rate",
-                "Hit rate by the size of each node's cache",
-                Axis.logarithmic(rates.size.isBytes() ? "MB per cache" : "keys per cache"),
+                "Hit rate by cache size (a lower bound where the log does not fill the caches)",
+                Axis.logarithmic(rates.replay.isBytes ? "MB per node" : "keys per node"),
                 Axis.linear("hit rate (%)"),
                 lines);
     }

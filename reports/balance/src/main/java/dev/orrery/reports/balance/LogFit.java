@@ -10,10 +10,10 @@ import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A test of the model against the log, including a part of the log that it has not seen. */
@@ -98,22 +98,20 @@ final class LogFit {
         }
     }
 
-    /**
-     * Returns whether a prediction reaches into a range of multiples of the logged latency. The median is not compared, because it jumps if
-     * about half of the requests are quick, as in a cache.
-     */
+    /** Returns whether a prediction reaches into a range of multiples of the log. A median would jump between a cache's hits and misses. */
     private boolean compare(String part, Prediction predicted, LatencyDistribution logged, double low, double high) {
-        lines.add(part + "mean " + predicted.text(LogFit::mean) + " (log: " + Durations.brief(logged.mean()) + "), p99 "
-                + predicted.text(0.99) + " (log: " + Durations.brief(logged.quantile(0.99)) + ")");
-        return Stream.<ToLongFunction<LatencyDistribution>>of(LogFit::mean, all -> all.quantile(0.99))
-                .allMatch(statistic ->
-                        predicted.range(statistic).getMin() <= high * statistic.applyAsLong(logged) + MILLISECOND
-                                && low * statistic.applyAsLong(logged)
-                                        <= predicted.range(statistic).getMax() + MILLISECOND);
+        LongSummaryStatistics means =
+                predicted.runs().stream().mapToLong(LogFit::mean).summaryStatistics();
+        lines.add(
+                part + "mean " + Durations.brief(mean(predicted.likely())) + " (log: " + Durations.brief(logged.mean())
+                        + "), p99 " + predicted.text(0.99) + " (log: " + Durations.brief(logged.quantile(0.99)) + ")");
+        BiPredicate<LongSummaryStatistics, Long> reaches = (range, real) ->
+                range.getMin() <= high * real + MILLISECOND && low * real <= range.getMax() + MILLISECOND;
+        return reaches.test(means, logged.mean()) && reaches.test(predicted.range(0.99), logged.quantile(0.99));
     }
 
-    private static long mean(LatencyDistribution latencies) {
-        return latencies.count() == 0 ? 0 : latencies.mean();
+    private static long mean(Run run) {
+        return run.latency().count() == 0 ? 0 : run.latency().mean();
     }
 
     private void compareErrors(long rejected) {

@@ -15,7 +15,7 @@ public record ObservedLoad(String policy, Members nodes, Map<String, Long> serve
 
     /** Returns the observed load, or null if the report is about hashing or the log names no server. */
     public static @Nullable ObservedLoad of(ChosenPlacement input, Map<String, Long> served) {
-        String policy = input.group().rules().options().getOrDefault("policy", "logged load");
+
         if (!input.assumed() || served.isEmpty()) {
             return null;
         }
@@ -23,7 +23,8 @@ public record ObservedLoad(String policy, Members nodes, Map<String, Long> serve
         Members logged = Members.named(served.keySet().stream().sorted().toArray(String[]::new));
         boolean isMatched =
                 Load.of(nodes, served).total() >= 0.99 * Load.of(logged, served).total();
-        return new ObservedLoad(policy, isMatched ? nodes : logged, served, isMatched ? List.of() : List.of(UNMATCHED));
+        return new ObservedLoad(
+                input.policy(), isMatched ? nodes : logged, served, isMatched ? List.of() : List.of(UNMATCHED));
     }
 
     Load load() {

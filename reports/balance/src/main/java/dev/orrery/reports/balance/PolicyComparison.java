@@ -144,8 +144,7 @@ public final class PolicyComparison {
     /** Returns the options of each policy by its name, starting with the user's policy. The others are in the product, or on the class path. */
     private Map<String, Map<String, String>> policies() {
         Map<String, String> common = input.group().rules().options();
-        common.put("cache-size", String.valueOf(entries.size()));
-        common.put("miss-cost", "0s");
+
         if (!resolved.isEmpty()) {
             common.put("retries", String.valueOf(input.group().rules().retriesAmong(resolved.size())));
         }

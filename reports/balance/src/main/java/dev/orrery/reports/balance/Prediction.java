@@ -3,11 +3,8 @@ package dev.orrery.reports.balance;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
-import java.util.Locale;
 import java.util.LongSummaryStatistics;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one policy under one condition.
@@ -25,7 +22,6 @@ record Prediction(String condition, String policy, List<Run> runs) {
      * The result of one run. With a dead server, the load counts from its failure.
      *
      * @param set the values for {@code orrery run --set} that reproduce it
-     * @param hitRate the fraction of responses whose server had seen their key before; null without responses
      * @param busyWorkers the highest number of workers that a server's requests need on average
      * @param utilisation the highest fraction of its capacity that a server's requests need
      */
@@ -34,7 +30,7 @@ record Prediction(String condition, String policy, List<Run> runs) {
             LatencyDistribution latency,
             long errors,
             Load responses,
-            @Nullable Double hitRate,
+
             double busyWorkers,
             double utilisation,
             boolean isOverloaded) {
@@ -54,39 +50,25 @@ record Prediction(String condition, String policy, List<Run> runs) {
 
     /** Returns the lowest and highest value of a quantile, in nanoseconds. */
     LongSummaryStatistics range(double rank) {
-        return range(latency -> latency.quantile(rank));
-    }
-
-    LongSummaryStatistics range(ToLongFunction<LatencyDistribution> statistic) {
-        return runs.stream().map(Run::latency).mapToLong(statistic).summaryStatistics();
+        return runs.stream().mapToLong(run -> run.latency.quantile(rank)).summaryStatistics();
     }
 
     /** Whether a server is overloaded in all runs, in some runs or in none. */
     enum Overload {
         YES,
         POSSIBLE,
-        NO;
-
-        @Override
-        public String toString() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+        NO
     }
 
     Overload overload() {
-        return runs.stream().allMatch(Run::isOverloaded)
-                ? Overload.YES
-                : runs.stream().anyMatch(Run::isOverloaded) ? Overload.POSSIBLE : Overload.NO;
+        long overloaded = runs.stream().filter(Run::isOverloaded).count();
+        return overloaded == runs.size() ? Overload.YES : overloaded > 0 ? Overload.POSSIBLE : Overload.NO;
     }
 
+    /** Formats a quantile, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
     String text(double rank) {
-        return text(latency -> latency.quantile(rank));
-    }
-
-    /** Formats a statistic, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
-    String text(ToLongFunction<LatencyDistribution> statistic) {
-        long likely = statistic.applyAsLong(likely().latency);
-        LongSummaryStatistics range = range(statistic);
+        long likely = likely().latency.quantile(rank);
+        LongSummaryStatistics range = range(rank);
         return switch (overload()) {
             case YES -> "overloaded";
             case POSSIBLE -> Durations.brief(range.getMin()) + " to overloaded";

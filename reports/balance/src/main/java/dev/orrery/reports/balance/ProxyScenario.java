@@ -215,11 +215,8 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
             }
         }
         Load load = Load.of(Members.of(0, used), responses);
-        Double hitRate = BackendLoad.hitPercent(run.backends())
-                .map(percent -> percent / 100)
-                .orElse(null);
-        return new Run(
-                set, latency, counts.decided() - counts.ok(), load, hitRate, busyWorkers, utilisation, isOverloaded);
+
+        return new Run(set, latency, counts.decided() - counts.ok(), load, busyWorkers, utilisation, isOverloaded);
     }
 
     private FinishedRun execute(List<String> variant) {

@@ -163,13 +163,10 @@ final class Recommendation {
                 "The planned change keeps the load within the target of " + times(target)
                         + ", so you only need to prepare for the "
                         + percent(plan().replicas().fractionOfKeys()) + " of " + analysis.movedItems() + " that move.";
-            case EVEN -> approval() + balanced + ", which is within the target of " + times(target) + ".";
+            case EVEN ->
+                (analysis.unprotected.isEmpty() ? "Keep this setup: " : "The load is even: ") + balanced
+                        + ", which is within the target of " + times(target) + ".";
         };
-    }
-
-    private String approval() {
-
-        return analysis.unprotected.isEmpty() ? "Keep this setup: " : "The load is even: ";
     }
 
     private String failedMasters() {
@@ -302,7 +299,7 @@ final class Recommendation {
                     + lowers(result) + ".";
         }
         return change.instruction() + ", which " + lowers(result) + " and moves " + moved + " once"
-                + (result > target && result <= goals.reachable(load)
+                + (result > target && result <= goals.reachable(load) && !change.equals(analysis.ungrouped)
                         ? "; the remaining imbalance comes from the keys, on which " + luck() + "."
                         : ".")
                 + (!goals.areMetBy(change.result())

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,17 +39,16 @@ public final class SimulationReport {
     private final PoolModel pool;
 
     private final Headroom headroom;
-    private final boolean showsHits;
+
     private final Map<Assumption, String> broken;
 
     /**
      * Presents the results of the runs.
      *
      * @param uncertainties the reasons why no threshold can pass, which also rule out a prediction
-     * @param showsHits whether the table has the hit rate of unlimited caches, because the real size is unknown
      */
-    public SimulationReport(PolicyComparison comparison, List<String> uncertainties, boolean showsHits) {
-        this.showsHits = showsHits;
+    public SimulationReport(PolicyComparison comparison, List<String> uncertainties) {
+
         this.comparison = comparison;
         scenario = comparison.scenarios.get(0);
         pool = comparison.pool;
@@ -275,7 +275,7 @@ public final class SimulationReport {
                 .filter(other -> !comparison.victim(other.policy()).equals(comparison.victim(baseline.policy())))
                 .forEach(other -> conditions.add("with " + other.policy() + ", the faults hit its busiest server, "
                         + comparison.victim(other.policy())));
-        conditions.add("caches start empty and keep every key, and a miss costs no time");
+
         lines.put("conditions", conditions);
         return lines;
     }
@@ -374,11 +374,6 @@ public final class SimulationReport {
                 .raw("p99Nanos", row -> row.likely().p99())
                 .raw("errors", row -> row.likely().errors())
                 .column("errorRate", "error rate", Kind.FRACTION, this::errorRate)
-                .column(
-                        "hitRate",
-                        showsHits ? "cache hits" : "",
-                        Kind.FRACTION,
-                        row -> row.likely().hitRate())
                 .raw("busiest", row -> row.likely().responses().mostLoaded())
                 .column(
                         "maxOverMean",
@@ -390,7 +385,7 @@ public final class SimulationReport {
                 .raw("p99LowNanos", row -> row.range(0.99).getMin())
                 .raw("p99HighNanos", row -> row.range(0.99).getMax())
                 .raw("lowerBound", row -> !pool.knowsCapacity() || movesKeys(row))
-                .raw("overload", row -> row.overload().toString())
+                .raw("overload", row -> row.overload().name().toLowerCase(Locale.ROOT))
                 .raw("workersNeeded", SimulationReport::workersNeeded)
                 .raw("withheld", this::isWithheld);
     }

@@ -35,12 +35,11 @@ public record Threshold(String metric, double limit, boolean isStrict) {
      * The outcome of comparing one result with its limit.
      *
      * @param subject the result in words, such as {@code requests max/mean}
-     * @param value null if the result is withheld
      * @param isTooClose whether other generated keys or a longer warm-up could give another outcome
      * @param text a line for people, with the value and the limit
      */
     public record Verdict(
-            String subject, @Nullable Double value, double limit, boolean passed, boolean isTooClose, String text) {}
+            String subject, double value, double limit, boolean passed, boolean isTooClose, String text) {}
 
     /**
      * Parses a threshold such as {@code requests<1.25}, or a short form for "at most": {@code 1.25}, {@code keys=1.1} or {@code moved=10%}.
@@ -52,7 +51,7 @@ public record Threshold(String metric, double limit, boolean isStrict) {
                 .replaceFirst("^(?=\\d)", REQUESTS + "=")
                 .replaceFirst("\\b=", text.contains(HIT_RATE) ? ">=" : "<=");
         return ThresholdParser.option(full, Threshold::measure)
-                .filter(parsed -> parsed.isUpperLimit() != (parsed.metric().kind() == MetricKind.HIT_RATE)
+                .filter(parsed -> parsed.isUpperLimit() != text.contains(HIT_RATE)
                         && measure(parsed.metric().name()).isPresent())
                 .map(parsed -> new Threshold(
                         text.strip().matches("\\d.*")
@@ -61,13 +60,11 @@ public record Threshold(String metric, double limit, boolean isStrict) {
                         parsed.limit().doubleValue()
                                 / (parsed.metric().kind().unit() == MetricKind.MOVED_KEYS.unit() ? 100 : 1),
                         !parsed.holds(parsed.limit())))
-                .filter(parsed -> parsed.metric.equals(HIT_RATE)
-                        ? parsed.limit <= 1
-                        : parsed.metric.equals(MOVED) || parsed.limit >= 1)
+                .filter(parsed -> parsed.isFraction() || parsed.limit >= 1)
                 .orElseThrow(
                         () -> new IllegalArgumentException(
                                 "'" + text + "' is not a threshold. Use a max/mean of at least 1, such as 1.25,"
-                                        + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage, such as moved=10% or \"hit-rate >= 70%\""));
+                                        + " keys=1.1, bytes=1.5 or replicas=1.2, or a percentage, such as moved=10% or hit-rate=70%"));
     }
 
     /** Returns the catalogue's entry for a result. Bytes and replicas are weighted keys. */
@@ -91,18 +88,18 @@ public record Threshold(String metric, double limit, boolean isStrict) {
      *
      * @throws IllegalArgumentException if the input does not provide the metric
      */
-    List<Verdict> check(
-            BalanceAnalysis analysis, @Nullable ObservedLoad observed, @Nullable HitRates hitRates, boolean isInDoubt) {
-        if (metric.equals(HIT_RATE)) {
-            if (hitRates == null) {
-                throw uncheckable(HIT_RATE, "");
-            }
-            return isInDoubt
-                    ? List.of(new Verdict("hit rate", null, limit, false, true, "hit rate is unknown"))
-                    : check(hitRates);
+    List<Verdict> check(BalanceAnalysis analysis, @Nullable ObservedLoad observed, @Nullable HitRates rates) {
+        if (metric.equals(HIT_RATE) && rates != null) {
+            Verdict now = hitRate("", rates.now());
+            return analysis.input.then() == null
+                    ? List.of(now)
+                    : List.of(
+                            now,
+                            hitRate(" after the change", rates.effects.get(0).warm()));
+        } else if (metric.equals(HIT_RATE)) {
+            throw new IllegalArgumentException("a threshold on the hit rate needs --cache-size");
         } else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
-            throw new IllegalArgumentException(
-                    "with --then and a policy that does not hash, a threshold can limit only the hit rate");
+            throw new IllegalArgumentException("with --then and a policy that does not hash, limit only the hit rate");
         } else if (observed != null && (metric.equals(REQUESTS) || metric.equals(UNNAMED))) {
             return List.of(verdict(REQUESTS, Map.of(REQUESTS, observed.load()), " in the log", 0));
         } else if (analysis.input.assumed()) {
@@ -133,44 +130,20 @@ public record Threshold(String metric, double limit, boolean isStrict) {
         return verdicts;
     }
 
-    private List<Verdict> check(HitRates rates) {
-        Verdict now = hitRate("hit rate", rates.yours.result());
-        return rates.analysis.input.then() == null
-                ? List.of(now)
-                : List.of(
-                        now,
-                        hitRate(
-                                "hit rate after the change",
-                                rates.effects.get(0).warm()));
+    private Verdict hitRate(String when, Result result) {
+        String subject = (result.isLowerBound() ? "lower bound of the hit rate" : "hit rate") + when;
+        return verdict(subject, result.hitRate(), 100, "%", result.hitRate() < limit ? result.cold() : 0);
     }
 
-    private Verdict hitRate(String subject, Result result) {
-        Verdict verdict = verdict(subject, result.hitRate(), 100, "%", 0);
-        boolean mayPass = !verdict.passed() && holds(result.upperBound());
-        return new Verdict(
-                subject,
-                verdict.value(),
-                limit,
-                verdict.passed(),
-                mayPass,
-                result.isLowerBound()
-                        ? verdict("lower bound of the " + subject, result.hitRate(), 100, "%", 0)
-                                .text()
-                        : verdict.text());
-    }
-
-    private boolean holds(double value) {
-        double margin = metric.equals(HIT_RATE) ? value - limit : limit - value;
-        return isStrict ? margin > ROUNDING : margin >= -ROUNDING;
+    private boolean isFraction() {
+        return metric.equals(MOVED) || metric.equals(HIT_RATE);
     }
 
     /** Returns the names of the loads that this limits. With replicas, a limit on the keys counts every copy too. */
     List<String> loads(BalanceAnalysis analysis) {
         String load = metric.equals(UNNAMED) ? analysis.demand() : metric;
         boolean countsCopies = analysis.current.hasReplicas() && (metric.equals(UNNAMED) || metric.equals(KEYS));
-        return metric.equals(MOVED) || metric.equals(HIT_RATE)
-                ? List.of()
-                : countsCopies ? List.of(load, REPLICAS) : List.of(load);
+        return isFraction() ? List.of() : countsCopies ? List.of(load, REPLICAS) : List.of(load);
     }
 
     /** Returns the highest value that meets the limit. */
@@ -181,7 +154,6 @@ public record Threshold(String metric, double limit, boolean isStrict) {
     private static IllegalArgumentException uncheckable(String metric, String when) {
         return new IllegalArgumentException("the threshold on " + metric + " cannot be checked" + when + ": "
                 + switch (metric) {
-                    case HIT_RATE -> "add --cache-size";
                     case MOVED -> "no change was tried; specify one with --then";
                     case REQUESTS -> "there are no requests without --keys; limit the keys instead";
                     case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";
@@ -212,14 +184,15 @@ public record Threshold(String metric, double limit, boolean isStrict) {
                                 && decimals(value * scale, decimals).equals(decimals(limit * scale, decimals))))) {
             decimals++;
         }
+        double margin = metric.equals(HIT_RATE) ? value - limit : limit - value;
+        String relation = metric.equals(HIT_RATE) ? isStrict ? "> " : ">= " : isStrict ? "< " : "";
         return new Verdict(
                 subject,
                 value,
                 limit,
-                holds(value),
+                isStrict ? margin > ROUNDING : margin >= -ROUNDING,
                 Math.abs(value - limit) < noise,
-                subject + " is " + decimals(value * scale, decimals) + unit + ", limit "
-                        + (metric.equals(HIT_RATE) ? isStrict ? "> " : ">= " : isStrict ? "< " : "")
+                subject + " is " + decimals(value * scale, decimals) + unit + ", limit " + relation
                         + decimals(limit * scale, decimals) + unit);
     }
 }

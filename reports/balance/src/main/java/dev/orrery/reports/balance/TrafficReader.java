@@ -24,7 +24,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
     private static final List<String> URL_FIELDS = List.of("url", "path", "target", "host-url");
-    private static final List<String> READS = List.of("GET", "HEAD", "");
+    private static final List<@Nullable String> READS = Arrays.asList("GET", "HEAD", "", null);
     private static final Pattern PRIVATE_FIELD = Pattern.compile(
             "(?i)\\barg|query|param|urlp|cook|auth|token|session|jwt|api.?key|user|secret|passw|(hdr\\(|http_)(?!host)");
 
@@ -56,8 +55,7 @@ public final class TrafficReader {
             double malformedFraction,
             boolean confirmsPlacement,
             Map<String, Long> served,
-            boolean hasPrivateKeys,
-            @Nullable KeyTrace trace) {}
+            boolean hasPrivateKeys) {}
 
     private final ChosenPlacement chosen;
     private final NodeGroup group;
@@ -65,7 +63,7 @@ public final class TrafficReader {
     private final KeyFields fields;
     private final LogOptions format;
     private final @Nullable ReplayWindow window;
-    private final @Nullable KeyTrace trace;
+    private final @Nullable CacheReplay caches;
     private final List<String> notes = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
     private final List<String> doubts = new ArrayList<>();
@@ -80,7 +78,7 @@ public final class TrafficReader {
      * Prepares to read a file once.
      *
      * @param window the receiver of the requests to simulate, or null if only keys are needed
-     * @param trace the receiver of the requests in order, or null
+     * @param caches the receiver of the keys in order, or null
      */
     public TrafficReader(
             ChosenPlacement chosen,
@@ -88,8 +86,8 @@ public final class TrafficReader {
             LogOptions format,
             boolean keepsAll,
             @Nullable ReplayWindow window,
-            @Nullable KeyTrace trace) {
-        this.trace = trace;
+            @Nullable CacheReplay caches) {
+        this.caches = caches;
         this.chosen = chosen;
         group = chosen.group();
         hashed = chosen.keyField();
@@ -146,8 +144,7 @@ public final class TrafficReader {
                 openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
                 filter.served,
-                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find(),
-                trace);
+                PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find());
     }
 
     /** Returns whether the log had requests, but only for other servers. */
@@ -157,20 +154,16 @@ public final class TrafficReader {
 
     private KeyReader ofList(TextStream input) throws IOException {
         KeyReader keys = KeyReader.open(input, fields);
-        Optional<UnaryOperator<String>> evaluation = evaluation(input);
-        KeyTrace order = trace;
-        if (order == null) {
-            return evaluation
-                    .map(function -> keys.mapped(String.valueOf(hashed), function))
-                    .orElse(keys);
+        return evaluation(input)
+                .map(function -> keys.mapped(String.valueOf(hashed), key -> replayed(function.apply(key), 0, true)))
+                .orElseGet(() -> caches == null ? keys : keys.mapped("key", key -> replayed(key, 0, true)));
+    }
+
+    private String replayed(String key, long bytes, boolean isCacheable) {
+        if (caches != null && !key.isEmpty()) {
+            caches.add(key, bytes, isCacheable);
         }
-        return keys.mapped(evaluation.isPresent() ? String.valueOf(hashed) : "key", listed -> {
-            String key = evaluation.map(function -> function.apply(listed)).orElse(listed);
-            if (!key.isEmpty()) {
-                order.add(key, null, 0, /* isCacheable= */ true);
-            }
-            return key;
-        });
+        return key;
     }
 
     /** Returns the function from a listed URL to its key, or nothing if the file lists the keys themselves. */
@@ -229,10 +222,11 @@ public final class TrafficReader {
         KeyExpression replaced = hashed == null || name.equals("key") || name.equalsIgnoreCase(hashed)
                 ? null
                 : new KeyExpression(hashed);
-        // A cache stores URLs, even if the balancer hashes the client's address or a cookie.
-        boolean storesUrls = fields.key() == null && !name.equals("key") && log.has(LogField.URL);
-        String entry =
-                storesUrls && !URL_FIELDS.contains(name) ? log.field("host-url") == null ? "url" : "host-url" : null;
+        boolean isUrl = URL_FIELDS.contains(name) || name.contains("uri");
+        if (caches != null && !isUrl && fields.key() == null && !name.equals("key")) {
+            throw new IllegalArgumentException("the key is " + name
+                    + ", but caches usually store URLs. If yours have one entry for each key, repeat it with --field");
+        }
         return KeyReader.of(log, fields, name, request -> {
             String key = ofColumn.apply(expression.evaluate(logged));
             if (!filter.accepts(request, key, log)) {
@@ -248,11 +242,7 @@ public final class TrafficReader {
                     return null;
                 }
             }
-            if (trace != null && !key.isEmpty()) {
-                boolean isRead = READS.contains(Objects.requireNonNullElse(log.field("method"), ""));
-                trace.add(key, entry == null ? null : log.field(entry), log.bytes(), isRead || !storesUrls);
-            }
-            return key;
+            return replayed(key, log.bytes(), caches == null || !isUrl || READS.contains(log.field("method")));
         });
     }
 

@@ -1,7 +1,5 @@
 package dev.orrery.reports.nodes;
 
-import java.util.function.UnaryOperator;
-
 /**
  * A reason why the real servers may get other requests than the placement of keys shows.
  *
@@ -11,10 +9,5 @@ public record Caveat(String text, boolean isSimulated) {
     /** Creates a reason that applies to a simulation too. */
     public Caveat(String text) {
         this(text, false);
-    }
-
-    /** Returns this reason with a changed text. */
-    public Caveat reworded(UnaryOperator<String> change) {
-        return new Caveat(change.apply(text), isSimulated);
     }
 }

@@ -1,6 +1,5 @@
 package dev.orrery.reports.nodes;
 
-import dev.orrery.sim.time.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,11 +60,14 @@ record NginxRoutes(NginxTree root) {
             group.assumptions.add(
                     "no location in the file uses this upstream, so nginx's defaults apply, without rewrites");
         }
-        List<Map<String, String>> settings =
-                passes.stream().map(pass -> options(pass, group.rules)).toList();
+        List<Map<String, String>> settings = passes.stream()
+                .map(pass -> options(pass, group.rules))
+                .distinct()
+                .toList();
         ProxyRules rules = group.rules;
         settings.stream().findFirst().ifPresent(first -> {
             rules.options.putAll(first);
+            rules.options.remove("non-idempotent");
             rules.maxRetries = first.containsKey("retries") ? Integer.parseInt(first.get("retries")) : rules.maxRetries;
             rules.options.put("retries", String.valueOf(rules.retriesAmong(rules.backends.size())));
         });
@@ -75,11 +77,8 @@ record NginxRoutes(NginxTree root) {
                     .filter(line -> !line.word(1).equals("1"))
                     .ifPresent(line -> rules.omit(line, "worker_processes"));
         }
-        Optional<NginxTree> different = passes.stream()
-                .filter(pass -> !effectiveOptions(pass, rules).equals(effectiveOptions(passes.get(0), rules)))
-                .findFirst();
-        if (different.isPresent()) {
-            rules.omitLocation(different.get().line);
+        if (settings.size() > 1) {
+            rules.omitted.add("the differences between the timeouts or retries of the locations that use the upstream");
             group.assumptions.add("the timeout and retries of line "
                     + passes.get(0).line.number() + " apply to all requests, although other locations differ");
         }
@@ -104,17 +103,6 @@ record NginxRoutes(NginxTree root) {
         }
     }
 
-    /** Returns the options in a form that is equal for locations that behave equally. */
-    private static Map<String, String> effectiveOptions(NginxTree pass, ProxyRules rules) {
-        Map<String, String> options = options(pass, rules);
-        options.putIfAbsent("timeout", "60s");
-        options.replaceAll((name, value) -> name.endsWith("timeout") ? String.valueOf(Durations.parse(value)) : value);
-        inherited(pass, "next_upstream")
-                .filter(line -> line.words().contains("non_idempotent"))
-                .ifPresent(line -> options.put("non-idempotent", "0"));
-        return options;
-    }
-
     private static Map<String, String> options(NginxTree pass, ProxyRules rules) {
         pass.outwards()
                 .flatMap(block -> block.children.stream())
@@ -126,17 +114,19 @@ record NginxRoutes(NginxTree root) {
                 .or(() -> inherited(pass, "timeout"))
                 .flatMap(line -> rules.time(line, line.word(1), "s"))
                 .ifPresent(time -> options.put("timeout", time));
+        options.putIfAbsent("timeout", "1m");
         options.put(
                 "connect-timeout",
                 inherited(pass, "connect_timeout")
                         .flatMap(line -> rules.time(line, line.word(1), "s"))
-                        .orElse("60s"));
+                        .orElse("1m"));
         boolean isStream = pass.outwards().anyMatch(block -> block.name.equals("stream"));
         List<String> conditions = inherited(pass, "next_upstream")
                 .map(Line::words)
                 .orElse(isStream ? List.of("on") : List.of("error", "timeout"));
         if (conditions.contains("non_idempotent")) {
             rules.sendsOnce = method -> false;
+            options.put("non-idempotent", "0");
         }
         String failures = conditions.contains("off") ? "" : ProxyRules.failures(conditions, RETRY_CONDITIONS);
         if (!failures.matches("any|")) {

@@ -250,11 +250,6 @@ public final class NodeGroup {
         return unmodelled;
     }
 
-    /** Returns the name of a policy that does not hash, as the {@code load-balancer} system or else the configuration has it. */
-    public String policy() {
-        return rules.options.getOrDefault("policy", String.valueOf(unsupported()));
-    }
-
     /** Returns whether the configuration is known not to hash. */
     public boolean isUnhashed() {
         return unhashed != null || (otherPolicy != null && unmodelled == null);

@@ -55,7 +55,7 @@ public final class ProxyRules {
     /** nginx's limit on the retries of a request. */
     int maxRetries = Integer.MAX_VALUE;
 
-    private final Set<String> omitted = new LinkedHashSet<>();
+    final Set<String> omitted = new LinkedHashSet<>();
     private int maxConnections = Integer.MAX_VALUE;
 
     /** Records a setting that the simulation does not model. */
@@ -63,11 +63,6 @@ public final class ProxyRules {
         if (omitted.stream().noneMatch(known -> known.startsWith("'" + setting + "'"))) {
             omitted.add("'" + setting + "' on line " + line.number());
         }
-    }
-
-    /** Records a location that differs from the one whose settings the simulation uses for all requests. */
-    void omitLocation(Line pass) {
-        omitted.add("the different timeout or retry setting for '" + pass.word(0) + "' on line " + pass.number());
     }
 
     /** Records a limit of HAProxy's frontend. A number of connections matters only if the traffic comes near it. */

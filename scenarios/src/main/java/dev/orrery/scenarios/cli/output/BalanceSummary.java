@@ -24,13 +24,14 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         List<String> lines = new ArrayList<>();
         if (!output.quiet()) {
             lines.addAll(simulation == null ? details() : details(simulation));
-            TextLayout.addField(lines, "caches", report.cacheModel());
-            for (Table table : report.hitRates()) {
+
+            for (Table table : report.trafficTables()) {
                 lines.addAll(TextLayout.table(table.columns(), table.rows(), 1));
                 lines.add("");
             }
         }
-        report.headlines().forEach(line -> lines.add(symbols.strong(line)));
+        (simulation == null ? List.of(report.headline()) : simulation.headlines())
+                .forEach(line -> lines.add(symbols.strong(line)));
         if (!output.quiet() && simulation == null) {
             lines.addAll(TextLayout.field("advice", report.recommendation(), Math.min(110, Terminal.columns())));
         }
@@ -75,11 +76,7 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
     private List<String> details() {
         List<String> lines = heading(report.subject());
         lines.add("");
-        Table observed = report.observedLoad();
-        if (observed != null) {
-            lines.addAll(TextLayout.table(observed.columns(), observed.rows(), 1));
-            lines.add("");
-        }
+
         if (!report.placesKeys()) {
             return lines;
         }
