@@ -1,13 +1,53 @@
 package dev.orrery.algorithms.hashing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.sim.random.RandomStream;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Equal points, which are too rare with hashes of 64 bits to occur in other tests. */
 final class CircleTest {
     private static final long[][] HASHES = {{5, -3, 7}, {5, 5, 9}, {-3, 5, -3}};
+
+    @Test
+    void jumpsGiveTheSameOrderAsAWalk() {
+        Members members = Members.named("a", "b", "c", "d", "e", "f");
+        for (long seed = 0; seed < 20; seed++) {
+            // b and e have nearly all places, and c and f have none.
+            RandomStream random = new RandomStream(seed);
+            int[] owners = IntStream.range(0, 500)
+                    .map(place -> (int) Math.floorMod(random.next(), 200L))
+                    .map(draw -> draw < 2 ? 3 * draw : 1 + draw % 2 * 3)
+                    .toArray();
+            OwnerCycle cycle = new OwnerCycle(owners.length, place -> owners[place]);
+            for (int start = 0; start < owners.length; start++) {
+                List<Member> walked = IntStream.range(start, start + owners.length)
+                        .map(place -> owners[place % owners.length])
+                        .distinct()
+                        .mapToObj(members::get)
+                        .toList();
+                assertEquals(walked, cycle.walk(start, new PreferenceList(members, 6, false)), "seed " + seed);
+            }
+        }
+    }
+
+    @Test
+    void walkDoesNotVisitEachPointOfHeavyOwners() {
+        int size = 100_000;
+        int[] reads = {0};
+        OwnerCycle cycle = new OwnerCycle(size, place -> {
+            reads[0]++;
+            return place == 0 ? 2 : place % 2;
+        });
+        for (int start = 0; start < size; start++) {
+            cycle.walk(start, new PreferenceList(Members.named("a", "b", "c"), 3, false));
+        }
+        assertTrue(reads[0] < 40 * size, reads[0] + " reads");
+    }
 
     @Test
     void equalPointsAreOrderedByOwner() {

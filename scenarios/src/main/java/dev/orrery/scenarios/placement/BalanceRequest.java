@@ -21,7 +21,6 @@ import dev.orrery.reports.keys.KeyFields;
 import dev.orrery.reports.keys.KeyReader;
 import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.nodes.Caveat;
-import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.sim.Progress;
@@ -166,12 +165,12 @@ public record BalanceRequest(
 
         ObservedLoad observed = ObservedLoad.of(chosen, traffic.served());
         List<String> warnings = new ArrayList<>(chosen.warnings());
-        NodeGroup group = chosen.group();
+
         if (chosen.assumed() && observed == null && simulated == null && caches == null) {
-            throw new IllegalArgumentException(group.otherBalancing()
+            throw new IllegalArgumentException(chosen.group().otherBalancing()
                     + ". To see the real load, use a log that names its servers ($upstream_addr), or add"
                     + " --simulate. For the hit rate, add --cache-size. To see what hashing would do, add --algorithm "
-                    + group.product());
+                    + chosen.group().product());
         }
         Placement then = chosen.then();
         if (then != null && then.members().size() < replication.count()) {
@@ -217,7 +216,7 @@ public record BalanceRequest(
         List<String> unmatched = observed == null ? List.of() : observed.doubts();
         warnings.addAll(unmatched);
         List<Caveat> doubts = Stream.concat(
-                        unmatched.stream().map(Caveat::new),
+                        unmatched.stream().map(text -> new Caveat(text, false)),
                         traffic.doubts().stream()
                                 .map(doubt -> new Caveat(ControlCharacters.escape(doubt.text()), doubt.isSimulated())))
                 .toList();

@@ -186,7 +186,8 @@ public final class PlacementChooser {
         }
         // With --algorithm, hashing replaces a policy such as least_conn, but an unknown setting may still apply.
         String reason = requested == null && !hasOtherPolicy(group) ? group.unsupported() : group.unmodelled();
-        Stream<Caveat> unknown = Stream.ofNullable(reason).map(text -> new Caveat(group.title() + " uses " + text));
+        Stream<Caveat> unknown =
+                Stream.ofNullable(reason).map(text -> new Caveat(group.title() + " uses " + text, false));
         return Stream.concat(group.caveats().stream(), unknown)
                 .map(caveat ->
                         new Caveat(ControlCharacters.escape(origin + ": " + caveat.text()), caveat.isSimulated()))

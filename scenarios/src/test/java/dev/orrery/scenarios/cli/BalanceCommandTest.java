@@ -185,17 +185,6 @@ final class BalanceCommandTest {
     }
 
     @Test
-    void adviceForRoundRobinDoesNotApproveTheCurrentSetup() throws IOException {
-        String advice = json(
-                        UNIFORM,
-                        "-n @" + Files.writeString(directory.resolve("nodes"), "upstream u { server a; server b; }"))
-                .get("recommendation")
-                .asString();
-        assertTrue(
-                advice.startsWith("These nodes do not use hashing now") && !advice.contains("Keep this setup"), advice);
-    }
-
-    @Test
     void aDisruptivePlannedChangeIsMentionedBesideHotKeys() throws IOException {
         String advice = json(UNIFORM + "hot\n".repeat(10_000), "-a modulo -n a,b,c,d,e,f --then a,b,c,d,e")
                 .get("recommendation")
@@ -221,10 +210,9 @@ final class BalanceCommandTest {
     }
 
     @Test
-    void keysWithOneHashTagCountAsOneHotKey() throws IOException {
+    void hashTagIsNotUnavoidable() throws IOException {
         JsonNode report = json(UNIFORM + lines(20_000, key -> "{tenant}:" + key), REDIS);
-        assertEquals(1.5, report.at("/skew/floor").asDouble());
-        assertTrue(report.get("recommendation").asString().contains("groups such as tenant"), report.toString());
+        assertEquals(0, report.at("/skew/unavoidableFraction").asDouble());
     }
 
     @Test

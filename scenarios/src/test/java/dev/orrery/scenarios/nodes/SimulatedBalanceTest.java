@@ -117,6 +117,22 @@ final class SimulatedBalanceTest {
     }
 
     @Test
+    void cacheWithHalfHitsFits() throws IOException {
+        // The median is a miss in the first half, and a hit in the second.
+        List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,url"));
+        log.addAll(lines(400, i -> i * 1000 + "," + (i * 37 % 100 < (i < 200 ? 42 : 53) ? 60 : 600) + ",/"));
+
+        assertTrue(simulate(PAIR, log).at("/simulation/fit/latencyFits").asBoolean());
+    }
+
+    @Test
+    void errorRateCountsFromTheFault() throws IOException {
+        JsonNode report = simulate("upstream u { server a:1; }", log(40, 200));
+
+        assertEquals(1, own(report, "dead server").get("errorRate").asDouble());
+    }
+
+    @Test
     void fitIsUnknownWithoutDurations() throws IOException {
         List<String> log = lines(3, i -> "192.0.2.1 - - [03/Mar/2026:10:00:00 +0000] \"GET / HTTP/1.1\" 200 9");
         assertTrue(simulate(PAIR, log).at("/simulation/fit/latencyFits").isNull());
@@ -274,6 +290,8 @@ final class SimulatedBalanceTest {
             upstream u { server a; server b; } server { location / { include a.conf; proxy_pass http://u; } }   | --quiet    | true
             listen u~maxconn 5~server a x:1~server b x:2                                                        | --quiet    | true
             listen u~maxconn 3000~server a x:1~server b x:2                                                     | --quiet    | false
+            upstream u { server a:1; server b:1; } server { location / { proxy_pass http://u; } location /a { proxy_pass http://u; proxy_read_timeout 5; } } | --quiet | true
+            upstream u { server a:1; server b:1; } server { location / { proxy_pass http://u; } location /a { proxy_pass http://u; proxy_read_timeout 60; } } | --quiet | false
             backend u~cookie id insert~server a x:1 cookie a~server b x:2 cookie b                              | --quiet    | true
             backend u~balance uri~hash-type consistent~hash-balance-factor 150~server a x:1~server b x:2        | --quiet    | false
             backend u~balance url_param absent~server a x:1~server b x:2                                        | --quiet    | false

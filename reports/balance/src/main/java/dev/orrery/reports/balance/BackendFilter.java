@@ -134,7 +134,7 @@ final class BackendFilter {
     /** Returns the warnings that affect so many requests that the real load may be different. */
     List<Caveat> doubts() {
         List<Caveat> doubts = new ArrayList<>();
-        warnings(kept / REQUESTS_PER_STRAY).forEach(warning -> doubts.add(new Caveat(warning)));
+        warnings(kept / REQUESTS_PER_STRAY).forEach(warning -> doubts.add(new Caveat(warning, false)));
         if (keyless > kept / REQUESTS_PER_STRAY) {
             String doubt = "the load omits " + Format.count(keyless) + " of " + Format.count(kept, "request")
                     + ", which have no key. To check only the requests with a key, filter the log";

@@ -74,7 +74,8 @@ final class BalancePage {
 
     private void hitRates(HitRateReport hits) {
         page.headline(report.headline());
-        page.paragraph(report.recommendation());
+        page.paragraph(
+                report.placesKeys() ? "The section Balance has the advice on the load." : report.recommendation());
         page.lead("hit-rate", "Hit rate");
         page.chart(hits.plot());
         hits.sheets().forEach(sheet -> table(sheet, MAX_ROWS));

@@ -3,7 +3,6 @@ package dev.orrery.reports.balance;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.orrery.algorithms.hashing.HashFunction;
-import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.language.keys.Sizes;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -57,10 +56,6 @@ public final class CacheReplay {
         sizes[number] = isBytes ? Math.max(sizes[number], bytes) : 1;
         uncacheable.set(requests, !isCacheable);
         keys[requests++] = number;
-    }
-
-    String describeSize() {
-        return isBytes ? Format.bytes(size) : Format.count(size, "key");
     }
 
     /**

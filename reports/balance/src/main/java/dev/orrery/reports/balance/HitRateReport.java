@@ -25,8 +25,9 @@ record HitRateReport(HitRates rates) {
 
     String headline() {
         Policy other = rates.policies.get(1);
-        return "With " + rates.replay.describeSize() + " per cache, the hit rate is " + text(rates.now()) + ". With "
-                + other.name() + ", it would be " + text(other.result()) + ".";
+        String size = rates.replay.isBytes ? Format.bytes(rates.replay.size) : Format.count(rates.replay.size, "key");
+        return "With " + size + " per cache, the hit rate is " + text(rates.now()) + ". With " + other.name()
+                + ", it would be " + text(other.result()) + ".";
     }
 
     /** Returns the advice for a report in which one policy does not hash. */

@@ -122,14 +122,15 @@ public final class TrafficReader {
         }
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
-        List<Caveat> all = new ArrayList<>(doubts.stream().map(Caveat::new).toList());
+        List<Caveat> all = new ArrayList<>(
+                doubts.stream().map(text -> new Caveat(text, false)).toList());
         all.addAll(filter.doubts());
         // The last line of a live log may be incomplete.
         long tolerated = Math.max(1, keys.requests() / BackendFilter.REQUESTS_PER_STRAY);
         long malformed = openedLog == null ? 0 : openedLog.malformed();
         if (malformed > tolerated) {
             all.add(new Caveat(
-                    "the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format"));
+                    "the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format", false));
         }
         if (keyless > 0) {
             warnings.add("the simulation includes " + Format.count(keyless, "request")

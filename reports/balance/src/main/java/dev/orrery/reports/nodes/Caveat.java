@@ -5,9 +5,4 @@ package dev.orrery.reports.nodes;
  *
  * @param isSimulated whether a simulation models the cause, so that the reason does not apply to it
  */
-public record Caveat(String text, boolean isSimulated) {
-    /** Creates a reason that applies to a simulation too. */
-    public Caveat(String text) {
-        this(text, false);
-    }
-}
+public record Caveat(String text, boolean isSimulated) {}

@@ -69,7 +69,7 @@ final class ClusterNodes {
             if (failed) {
                 group.failedMasters.add(name);
                 group.caveats.add(new Caveat(
-                        name + " is marked as failing but still owns slots, so its keys may be unavailable"));
+                        name + " is marked as failing but still owns slots, so its keys may be unavailable", false));
             } else if (ranges.isEmpty()) {
                 group.remarks.add(name + " has no slots");
             }

@@ -166,8 +166,10 @@ final class HaproxyConfig {
                 throw line.error("conditional blocks are not evaluated: keep only the lines that apply");
             default -> {
                 if (OVERRIDING.matcher(line.text()).matches()) {
-                    group.caveats.add(new Caveat("'" + words.get(0) + "' on line " + line.number()
-                            + " is not modelled; it can send requests to different servers than shown here"));
+                    group.caveats.add(new Caveat(
+                            "'" + words.get(0) + "' on line " + line.number()
+                                    + " is not modelled; it can send requests to different servers than shown here",
+                            false));
                 }
             }
         }
@@ -181,8 +183,10 @@ final class HaproxyConfig {
         for (int number = first; number <= last; number++) {
             server(line, line.word(1) + number, 4);
         }
-        group.caveats.add(new Caveat("all servers of the template on line " + line.number()
-                + " are assumed to be up; HAProxy uses only the servers that have an address"));
+        group.caveats.add(new Caveat(
+                "all servers of the template on line " + line.number()
+                        + " are assumed to be up; HAProxy uses only the servers that have an address",
+                false));
     }
 
     private void server(Line line, String name, int firstOption) {

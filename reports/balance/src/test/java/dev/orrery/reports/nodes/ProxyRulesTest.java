@@ -77,7 +77,7 @@ final class ProxyRulesTest {
             proxy_read_timeout 1m30s;    | ''                     | timeout | 90s
             proxy_read_timeout 1d;       | ''                     | timeout | 24h
             proxy_connect_timeout 2;     | ''                     | connect-timeout | 2s
-            fastcgi_read_timeout 5;      | ''                     | timeout | 60s
+            fastcgi_read_timeout 5;      | ''                     | timeout | 1m
             ''                           | ''                     | retries | 2
             proxy_next_upstream_tries 2; | ''                     | retries | 1
             proxy_next_upstream off;     | ''                     | retries | 0
