@@ -7,7 +7,6 @@ import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
-import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.version.Version;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -47,10 +46,18 @@ final class BalancePage {
         }
         if (simulation != null) {
             simulation(simulation);
-        } else if (report.hits != null) {
-            hitRates(report.hits);
-        } else if (report.observed != null) {
-            observed(report.observed);
+        } else {
+            page.headline(report.headline());
+            page.markup()
+                    .open("p")
+                    .element("strong", "Recommendation: ")
+                    .text(report.recommendation())
+                    .close();
+            if (report.hits != null) {
+                hitRates(report.hits);
+            } else if (report.observed != null) {
+                observed(report.observed);
+            }
         }
         if (report.placesKeys()) {
             summary();
@@ -73,9 +80,6 @@ final class BalancePage {
     }
 
     private void hitRates(HitRateReport hits) {
-        page.headline(report.headline());
-        page.paragraph(
-                report.placesKeys() ? "The section Balance has the advice on the load." : report.recommendation());
         page.lead("hit-rate", "Hit rate");
         page.chart(hits.plot());
         hits.sheets().forEach(sheet -> table(sheet, MAX_ROWS));
@@ -83,8 +87,6 @@ final class BalancePage {
     }
 
     private void observed(ObservedLoad observed) {
-        page.headline(report.headline());
-        page.paragraph(report.recommendation());
         page.tile(
                 "requests, max/mean",
                 times(observed.load().maxOverMean()),
@@ -117,19 +119,14 @@ final class BalancePage {
     }
 
     private void summary() {
-        if (report.simulation() == null && report.hits == null) {
-            page.headline(report.headline());
-        } else {
+        if (report.simulation() != null || report.hits != null) {
             page.section("summary", "Balance");
-            page.paragraph(findings.balance(!report.origin().uncertainties().isEmpty()));
+            page.paragraph(
+                    report.hits != null ? findings.balance(false) : report.headline() + " " + report.recommendation());
         }
-        Markup markup = page.markup();
+
         findings.otherImbalances().forEach(page::paragraph);
         findings.method().ifPresent(method -> page.note("Computed with " + method + "."));
-        markup.open("p")
-                .element("strong", "Recommendation: ")
-                .text(report.recommendation())
-                .close();
         analysis.loads.forEach((name, load) -> page.tile(
                 name + ", max/mean",
                 times(load.maxOverMean()),

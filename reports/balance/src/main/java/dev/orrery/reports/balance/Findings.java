@@ -66,7 +66,10 @@ record Findings(BalanceAnalysis analysis) {
         }
         KeyCounts keys = analysis.groups;
         Skew skew = analysis.skew;
-        SettingSearch.Change whole = analysis.ungrouped;
+        String whole = analysis.ungrouped == null
+                ? ""
+                : "Hashing the whole keys gives "
+                        + times(Goals.value(analysis.ungrouped.result().loads(), Threshold.REQUESTS)) + ". ";
         double floor = analysis.wholeSkew.floor();
         int hottest = keys.hottest(1)[0];
         return List.of(
@@ -80,13 +83,7 @@ record Findings(BalanceAnalysis analysis) {
                                 + percent((double) keys.requests(hottest) / keys.requests()) + " of all requests.",
                 "With these keys, even an ideal hash function gives " + times(skew.low()) + " to " + times(skew.high())
                         + " (90% of trials).",
-                (whole == null
-                                ? ""
-                                : "Hashing the whole keys gives "
-                                        + times(whole.result()
-                                                .usage()
-                                                .requests()
-                                                .maxOverMean()) + ". ")
+                whole
                         + (floor > 1.005
                                 ? "No algorithm can get below " + times(floor) + ", so " + percent(unavoidable())
                                         + " of the excess load is unavoidable."

@@ -15,7 +15,6 @@ import dev.orrery.reports.text.Format;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The results of {@code balance --cache-size} as sentences, tables and a chart. */
@@ -42,16 +41,14 @@ record HitRateReport(HitRates rates) {
         }
         return spread.isLowerBound() || hashed.isLowerBound()
                 ? "Use a longer log, because this log does not fill the caches."
-                : "These caches do not need hashing, because it gains less than " + percent(CLEAR_GAIN)
-                        + " of the requests.";
+                : "These caches do not need hashing, because it raises the hit rate by less than three percentage points.";
     }
 
     List<String> assumptions() {
         return List.of(
-                "each node has an LRU cache, whose entries never expire and are not copied when nodes change",
-                "a policy that ignores the key spreads it as round robin does",
+                "caches are LRU, and their entries never expire or migrate; a policy without hashing acts as round robin",
                 "the first " + Format.count(rates.replay.requests / 2, "request")
-                        + " only warm the caches; >= marks a hit rate for which they did not fill them");
+                        + " only warm the caches; where they do not fill them, a hit rate is a lower bound (>=)");
     }
 
     /** Returns the table of policies, and the table of changes. */
@@ -85,26 +82,23 @@ record HitRateReport(HitRates rates) {
         return (result.isLowerBound() ? ">=" : "") + percent(result.hitRate());
     }
 
-    /** Draws each policy from a sixteenth of the size to 16 times the size. */
     LinePlot plot() {
-        long own = rates.replay.size;
+
         double unit = rates.replay.isBytes ? 1e6 : 1;
-        List<Long> sizes = IntStream.rangeClosed(0, 8)
-                .mapToObj(step -> Math.max(1, (own << step) / 16))
-                .toList();
+
         List<Line> lines = new ArrayList<>();
         for (Policy policy : rates.policies) {
             lines.add(Line.of(
                     policy.name(),
                     Stroke.MEASURED,
-                    sizes,
+                    rates.sizes,
                     size -> size / unit,
-                    size -> 100 * policy.bySize().apply(size).hitRate()));
+                    size -> 100 * policy.bySize().get(rates.sizes.indexOf(size)).hitRate()));
         }
-        lines.add(Line.of("your size", Stroke.LINE, List.of(0, 100), y -> own / unit, y -> y));
+        lines.add(Line.of("your size", Stroke.LINE, List.of(0, 100), y -> rates.replay.size / unit, y -> y));
         return new LinePlot(
                 "hit-rate",
-                "Hit rate by cache size (a lower bound where the log does not fill the caches)",
+                "Hit rate by cache size (lower bounds where the log cannot fill the caches)",
                 Axis.logarithmic(rates.replay.isBytes ? "MB per node" : "keys per node"),
                 Axis.linear("hit rate (%)"),
                 lines);

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /** The hit rates of the nodes' caches: for each policy, and after changes and a failure. All count the same requests. */
 public final class HitRates {
-    record Policy(String name, Result result, LongFunction<Result> bySize) {}
+    record Policy(String name, Result result, List<Result> bySize) {}
 
     /** The result of a change or a failure, before any cache has refilled and once all are warm. */
     record Effect(String name, Result directly, Result warm) {}
@@ -26,6 +26,9 @@ public final class HitRates {
 
     /** The changes, and then the failure. A planned change is the only change. */
     final List<Effect> effects = new ArrayList<>();
+
+    /** The sizes for the chart, from a sixteenth of the size to 16 times the size. */
+    final List<Long> sizes;
 
     private final Members nodes;
 
@@ -43,6 +46,9 @@ public final class HitRates {
         }
         ChosenPlacement input = analysis.input;
         nodes = analysis.current.nodes();
+        sizes = IntStream.rangeClosed(0, 8)
+                .mapToObj(step -> Math.max(1, (replay.size << step) / 16))
+                .toList();
         route = input.assumed() ? inTurn(nodes) : byKey(input.placement());
         compare(input.policy(), route, 1);
         compare(
@@ -60,7 +66,10 @@ public final class HitRates {
 
     private void compare(String name, IntUnaryOperator chosen, int sizeFactor) {
         LongFunction<Result> bySize = replay.through(chosen, chosen);
-        policies.add(new Policy(name, bySize.apply(sizeFactor * replay.size), size -> bySize.apply(sizeFactor * size)));
+        policies.add(new Policy(
+                name,
+                bySize.apply(sizeFactor * replay.size),
+                sizes.stream().map(size -> bySize.apply(sizeFactor * size)).toList()));
     }
 
     private void tryChanges(ChosenPlacement input) {

@@ -96,15 +96,14 @@ public record Threshold(String metric, double limit, boolean isStrict) {
                     : List.of(
                             now,
                             hitRate(" after the change", rates.effects.get(0).warm()));
-        } else if (metric.equals(HIT_RATE)) {
-            throw new IllegalArgumentException("a threshold on the hit rate needs --cache-size");
+
         } else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
             throw new IllegalArgumentException("with --then and a policy that does not hash, limit only the hit rate");
         } else if (observed != null && (metric.equals(REQUESTS) || metric.equals(UNNAMED))) {
             return List.of(verdict(REQUESTS, Map.of(REQUESTS, observed.load()), " in the log", 0));
         } else if (analysis.input.assumed()) {
             throw new IllegalArgumentException("these nodes are not configured to hash, so a threshold can limit only"
-                    + " the requests per logged server; to check hashing, add --algorithm "
+                    + " the requests per logged server, or the hit rate with --cache-size; to check hashing, add --algorithm "
                     + analysis.input.algorithm());
         }
         List<Verdict> verdicts = new ArrayList<>();
@@ -125,7 +124,7 @@ public record Threshold(String metric, double limit, boolean isStrict) {
             }
         }
         if (verdicts.isEmpty()) {
-            throw uncheckable(MOVED, "");
+            throw uncheckable(metric, "");
         }
         return verdicts;
     }
@@ -154,6 +153,7 @@ public record Threshold(String metric, double limit, boolean isStrict) {
     private static IllegalArgumentException uncheckable(String metric, String when) {
         return new IllegalArgumentException("the threshold on " + metric + " cannot be checked" + when + ": "
                 + switch (metric) {
+                    case HIT_RATE -> "add --cache-size";
                     case MOVED -> "no change was tried; specify one with --then";
                     case REQUESTS -> "there are no requests without --keys; limit the keys instead";
                     case "bytes" -> "the key file has no sizes; specify their column with --bytes-field";

@@ -122,15 +122,12 @@ public final class TrafficReader {
         }
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
-        List<Caveat> all = new ArrayList<>(
-                doubts.stream().map(text -> new Caveat(text, false)).toList());
-        all.addAll(filter.doubts());
+
         // The last line of a live log may be incomplete.
         long tolerated = Math.max(1, keys.requests() / BackendFilter.REQUESTS_PER_STRAY);
         long malformed = openedLog == null ? 0 : openedLog.malformed();
         if (malformed > tolerated) {
-            all.add(new Caveat(
-                    "the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format", false));
+            doubts.add("the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format");
         }
         if (keyless > 0) {
             warnings.add("the simulation includes " + Format.count(keyless, "request")
@@ -141,7 +138,8 @@ public final class TrafficReader {
                 keys,
                 notes,
                 warnings,
-                all,
+                Stream.concat(doubts.stream().map(text -> new Caveat(text, false)), filter.doubts().stream())
+                        .toList(),
                 openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
                 filter.served,

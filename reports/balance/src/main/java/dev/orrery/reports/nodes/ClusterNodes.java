@@ -68,8 +68,7 @@ final class ClusterNodes {
             ranges.forEach(range -> assign(line, range, name));
             if (failed) {
                 group.failedMasters.add(name);
-                group.caveats.add(new Caveat(
-                        name + " is marked as failing but still owns slots, so its keys may be unavailable", false));
+                group.warn(name + " is marked as failing but still owns slots, so its keys may be unavailable");
             } else if (ranges.isEmpty()) {
                 group.remarks.add(name + " has no slots");
             }

@@ -166,10 +166,8 @@ final class HaproxyConfig {
                 throw line.error("conditional blocks are not evaluated: keep only the lines that apply");
             default -> {
                 if (OVERRIDING.matcher(line.text()).matches()) {
-                    group.caveats.add(new Caveat(
-                            "'" + words.get(0) + "' on line " + line.number()
-                                    + " is not modelled; it can send requests to different servers than shown here",
-                            false));
+                    group.warn("'" + words.get(0) + "' on line " + line.number()
+                            + " is not modelled; it can send requests to different servers than shown here");
                 }
             }
         }
@@ -183,10 +181,8 @@ final class HaproxyConfig {
         for (int number = first; number <= last; number++) {
             server(line, line.word(1) + number, 4);
         }
-        group.caveats.add(new Caveat(
-                "all servers of the template on line " + line.number()
-                        + " are assumed to be up; HAProxy uses only the servers that have an address",
-                false));
+        group.warn("all servers of the template on line " + line.number()
+                + " are assumed to be up; HAProxy uses only the servers that have an address");
     }
 
     private void server(Line line, String name, int firstOption) {

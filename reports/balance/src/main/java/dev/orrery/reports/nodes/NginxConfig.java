@@ -98,9 +98,8 @@ final class NginxConfig {
             group.assumptions.add("each host name resolves to one address");
         }
         if (hostNames && group.settings != null && !group.settings.method().equals(BalancerSettings.CONSISTENT)) {
-            group.caveats.add(new Caveat(
-                    "each host name is assumed to resolve to one address; nginx counts every address as a server. For exact results, list the addresses",
-                    false));
+            group.warn(
+                    "each host name is assumed to resolve to one address; nginx counts every address as a server. For exact results, list the addresses");
         }
     }
 

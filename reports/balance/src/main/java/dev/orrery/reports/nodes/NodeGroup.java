@@ -146,13 +146,15 @@ public final class NodeGroup {
         }
     }
 
+    void warn(String caveat) {
+        caveats.add(new Caveat(caveat, false));
+    }
+
     /** Warns about a directive that changes a request before it is hashed. */
     void changesKey(Line line, String directive) {
-        caveats.add(new Caveat(
-                "'" + directive + "' on line " + line.number()
-                        + " can change the key before it is hashed, so the real servers may get different requests than shown."
-                        + " For exact results, use a list of the rewritten keys and a copy of the file without that line",
-                false));
+        warn("'" + directive + "' on line " + line.number()
+                + " can change the key before it is hashed, so the real servers may get different requests than shown."
+                + " For exact results, use a list of the rewritten keys and a copy of the file without that line");
     }
 
     boolean isEmpty() {
