@@ -1,12 +1,12 @@
 name: Orrery sweep
-description: Runs a scenario with many seeds, keeps the failures as an artifact, and explains the first one in a comment.
+description: Runs scenarios with many seeds, keeps the failures as an artifact, and explains the first one in a comment.
 
 inputs:
   scenario:
-    description: A scenario file, or the name of a bundled scenario.
+    description: A scenario file, a directory of them, or the name of a bundled scenario.
     required: true
   seeds:
-    description: The number of seeds, or a range such as 0x0..0xFFFF.
+    description: The number of seeds for each scenario, or a range such as 0x0..0xFFFF.
     default: "1000"
   options:
     description: Further options of `orrery sweep`, separated by spaces, such as --hunt --time-limit 10m.

@@ -115,7 +115,7 @@ final class ProxyOptions {
                             + " adds connection-reset; and any is all except error-response, as is nginx's default."),
             "any");
 
-    static final Option<Long> NON_IDEMPOTENT = Option.count(
+    static final Option<Long> NON_IDEMPOTENT = Option.percent(
                     "non-idempotent",
                     0,
                     0,

@@ -48,35 +48,6 @@ public record RaftOptions(
                 PerformanceOptions.DEFAULT);
     }
 
-    /**
-     * Returns the options for a system that is built on Raft, such as a lock or a database.
-     *
-     * @param snapshotAfter the number of applied entries between snapshots; 0 for no snapshots
-     */
-    public static RaftOptions embedded(
-            DurationRange electionTimeout,
-            long heartbeat,
-            boolean checkQuorum,
-            ReadOptions.ReadMode reads,
-            long snapshotAfter) {
-        return new RaftOptions(
-                electionTimeout,
-                heartbeat,
-                ReplicationOptions.DEFAULT,
-                true,
-                SnapshotOptions.every(snapshotAfter),
-                checkQuorum,
-                false,
-                new ReadOptions(reads, ReadOptions.DEFAULT.lease(), ReadOptions.DEFAULT.driftPpm()),
-                MembershipOptions.DEFAULT,
-                PerformanceOptions.DEFAULT);
-    }
-
-    /** Returns such options with the timeouts that the paper recommends (§9.3), and without the quorum check. */
-    public static RaftOptions embedded(ReadOptions.ReadMode reads, long snapshotAfter) {
-        return embedded(new DurationRange(150_000_000, 300_000_000), 50_000_000, false, reads, snapshotAfter);
-    }
-
     /** Checks the ranges, and that leases are safe. */
     public RaftOptions {
         if (electionTimeout.min() < 1) {

@@ -5,10 +5,12 @@ import dev.orrery.algorithms.raft.RaftOptions.PerformanceOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReplicationOptions;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
+import dev.orrery.sim.system.Options;
 
 /** A builder of options that differ from the defaults in a few respects. */
 public final class RaftOptionsBuilder {
-    public static final RaftOptions DEFAULT = RaftOptions.embedded(ReadOptions.ReadMode.LOG, 0);
+    public static final RaftOptions DEFAULT =
+            RaftSettings.embedded(Options.initial(RaftSettings.options(false)), ReadOptions.ReadMode.LOG, 0);
 
     private ReplicationOptions replication = DEFAULT.replication();
     private boolean preVote = DEFAULT.preVote();

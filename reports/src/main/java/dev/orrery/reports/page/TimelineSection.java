@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.Comparator;
+import java.util.Map;
 import java.util.Objects;
 
 /** Section with the timeline of the run: roles, terms and faults. */
@@ -28,6 +29,10 @@ final class TimelineSection {
         result.details()
                 .overlaps()
                 .forEach(each -> Section.note(page, "With " + each.label() + ", " + each.description() + "."));
+        new HtmlTable<>(result.system().roundTrips().entrySet())
+                .text("Zones", Map.Entry::getKey)
+                .duration("Median round trip", Map.Entry::getValue)
+                .writeIfAny(page);
         page.close();
     }
 

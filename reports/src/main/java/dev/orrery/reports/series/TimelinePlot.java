@@ -62,7 +62,7 @@ public final class TimelinePlot {
         }
         List<SpanPlot.Lane> lanes = new ArrayList<>();
         for (int i = 0; i < shown.size(); i++) {
-            lanes.add(new SpanPlot.Lane(label(shown.get(i)), spans.get(i)));
+            lanes.add(new SpanPlot.Lane(label(shown.get(i), result), spans.get(i)));
         }
         TimeFrame whole = RunTime.frame(result);
         TimeFrame frame = new TimeFrame(start, end + margin, whole.faults(), whole.violations());
@@ -92,10 +92,11 @@ public final class TimelinePlot {
         return new Lane(server.name() + " excluded", Lane.TERM, segments);
     }
 
-    private static String label(Lane lane) {
+    private static String label(Lane lane, RunResult result) {
         boolean isResource =
                 lane.segments().stream().anyMatch(segment -> segment.role().equals("resource"));
-        return isResource ? lane.node() + " (resource)" : lane.node();
+        String detail = isResource ? "resource" : result.system().zones().get(lane.node());
+        return detail == null ? lane.node() : lane.node() + " (" + detail + ")";
     }
 
     private static String title(List<Lane> lanes) {

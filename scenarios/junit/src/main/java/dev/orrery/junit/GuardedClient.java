@@ -74,6 +74,11 @@ final class GuardedClient implements Client, FieldState.Wrapper {
     }
 
     @Override
+    public boolean beginStop() {
+        return client.beginStop();
+    }
+
+    @Override
     public void dispose() {
         client.dispose();
     }

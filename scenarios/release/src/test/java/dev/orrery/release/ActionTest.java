@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -66,6 +67,22 @@ final class ActionTest {
         assertEquals(0, last.exitCode(), last::toString);
         assertFalse(Files.exists(folder.resolve("comment")));
         assertTrue(Files.readString(folder.resolve("summary")).contains("PASSED"));
+    }
+
+    @Test
+    void directoryIsSweptAsAWhole() throws Exception {
+        context.put("inputs.seeds", "1");
+        Path scenarios = Files.createDirectory(folder.resolve("slos"));
+        for (String limit : List.of("1ms", "10s")) {
+            Files.writeString(
+                    scenarios.resolve(limit + ".yaml"),
+                    "name: within-" + limit
+                            + "\nsystem: raft-kv\nworkload: register\nduration: 2s\nthresholds: {op-latency.p99: '< "
+                            + limit + "'}\n");
+        }
+        Program.Outcome last = run("slos", "");
+        assertEquals(1, last.exitCode(), last::toString);
+        assertTrue(Files.readString(folder.resolve("comment")).contains("1 of 2 scenarios"));
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The assignment of clients to zones.
+ * The assignment of clients to zones. The reader of scenarios assigns servers in the same way.
  *
  * @param names the zones; empty if the clients are not in any zone
  * @param counts the number of clients in each zone, in client order; empty to assign clients round-robin

@@ -81,6 +81,21 @@ public enum ReleaseDefaults {
         return compareTo(UNTIL_0_7) > 0;
     }
 
+    /** Returns whether each random crash lasts for {@code nemesis.for}. Otherwise, only its period does. */
+    public boolean keepsDowntimes() {
+        return compareTo(UNTIL_0_7) > 0;
+    }
+
+    /** Returns whether a zone's name selects its region in a profile. Otherwise, the order of the servers does. */
+    public boolean placesZonesByName() {
+        return compareTo(UNTIL_0_7) > 0;
+    }
+
+    /** Returns whether a system takes the timeouts of a profile. */
+    public boolean takesProfileOptions(String system) {
+        return compareTo(UNTIL_0_7) > 0 || !system.matches("raft-lock|raft-lease-lock|lock-db");
+    }
+
     /** Returns the comment that marks a scenario with these defaults; empty for the current defaults. */
     public String comment() {
         return comment;

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.system.SetupException;
@@ -46,9 +47,10 @@ final class ExecutionErrorHandler implements IExecutionExceptionHandler {
         if (error instanceof InvalidPathException invalid) {
             return "error: " + describe(invalid);
         }
-        String message = error instanceof FolderException || error instanceof SetupException
-                ? error.getMessage()
-                : OptionalLibraries.explain(error);
+        String message =
+                error instanceof FolderException || error instanceof UsageException || error instanceof SetupException
+                        ? error.getMessage()
+                        : OptionalLibraries.explain(error);
         if (message == null) {
             message = ProviderErrorMessages.explain(error, Orrery.class.getClassLoader());
         }

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.rerun.RecordedRun;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.Verdict;
+import java.util.List;
 
 /** The exit codes of the commands, and the only place where a result becomes one. */
 final class ExitCode {
@@ -28,6 +29,12 @@ final class ExitCode {
     static final int INTERRUPTED = 130;
 
     private ExitCode() {}
+
+    /** Returns a number that is larger for a worse code. */
+    static int severity(int code) {
+        return List.of(OK, INCONCLUSIVE, FAILED, USAGE, NOT_DETERMINISTIC, INTERNAL, INTERRUPTED)
+                .indexOf(code);
+    }
 
     static int of(Verdict verdict) {
         return switch (verdict) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.scenarios.StudySpec;
 import dev.orrery.scenarios.cli.options.ExhaustiveOptions;
 import dev.orrery.scenarios.cli.options.OpenOption;
@@ -17,8 +18,12 @@ import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.source.ScenarioArgument;
+import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.scenarios.source.ScenarioText;
+import dev.orrery.scenarios.sweep.JUnitReport;
+import dev.orrery.scenarios.sweep.JUnitReport.TestCase;
 import dev.orrery.sim.random.Seed;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -36,7 +41,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs a scenario once and checks it.",
             "",
-            "The result and an HTML report are written to a run directory."
+            "The result and an HTML report are written to a run directory.",
+            "",
+            "With several scenarios or a directory, it prints a line for each scenario, and exits with the worst code."
         },
         exitCodeList = {
             " 0:all checks passed, or failed as the scenario expects",
@@ -51,6 +58,7 @@ import picocli.CommandLine.Parameters;
             "%nExamples:%n",
             "  orrery run raft-leader-isolated",
             "  orrery run my-scenario.yaml --seed 0x5EED --trace",
+            "  orrery run ci --seed 1 --junit results.xml",
             "  orrery run ring-churn --charts",
             "  orrery run raft-leader-isolated --set system.nodes=3 --set faults.0.for=2s",
             "  orrery run raft-leader-isolated --json | jq .verdict",
@@ -61,8 +69,10 @@ final class RunCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SCENARIO",
-            description = "A scenario file, the name of a bundled scenario or study, or - for standard input.")
-    private String scenario = "";
+            arity = "1..*",
+            description =
+                    "A scenario file, a directory of them, the name of a bundled scenario or study, or - for standard input.")
+    private List<String> scenarios = List.of();
 
     @Option(
             names = "--seed",
@@ -91,6 +101,12 @@ final class RunCommand extends Subcommand {
 
     @Option(names = "--json", description = "Print the result as JSON instead of text.")
     private boolean json;
+
+    @Option(
+            names = "--junit",
+            paramLabel = "FILE",
+            description = "Also write a JUnit XML report for CI, with a test case for each scenario.")
+    private @Nullable Path junit;
 
     @Option(names = "--keep-going", description = "Continue after the first violation.")
     private boolean keepGoing;
@@ -135,8 +151,11 @@ final class RunCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException {
-        ScenarioText text = ScenarioText.read(scenario);
+    int execute() throws FolderException, IOException {
+        if (junit != null || ScenarioSource.areSeveral(scenarios)) {
+            return runAsTests();
+        }
+        ScenarioText text = ScenarioText.read(scenarios.get(0));
         Overrides overrides = override.values(text.text());
         ScenarioText.Parsed parsed = text.variant(systems.size() == 1 ? systems.get(0) : null, overrides);
         StudySpec study = parsed.study();
@@ -157,15 +176,40 @@ final class RunCommand extends Subcommand {
         // Errors in the command line are reported before anything is printed, run or replaced.
         scheduler.check(argument.subject());
         exhaustive.requireUnused();
-        SingleRun run = new SingleRun(outputOptions.of(json), out, trace, keepGoing, paranoid, blind, charts, breakAt);
+        SingleRun run = single(outputOptions.of(json));
         int exitCode = systems.size() > 1
                 ? new SystemComparisonRun(run, scheduler, systems, text, overrides).run(argument, root)
-                : run(run, argument, root);
+                : run(run, argument, root).exitCode();
         override.warnOfUnusedFiles();
         return exitCode;
     }
 
+    private SingleRun single(CommandOutput output) {
+        return new SingleRun(output, out, trace, keepGoing, paranoid, blind, charts, breakAt);
+    }
+
+    /** Runs scenarios that each give one test case. */
+    private int runAsTests() throws FolderException, IOException {
+        if (systems.size() > 1 || scheduler.isExhaustive() || isGiven("--open")) {
+            throw new UsageException(
+                    "--junit and several scenarios exclude several systems, an exhaustive search and --open");
+        }
+        exhaustive.requireUnused();
+        Suite.Step step = (argument, output) -> run(
+                single(output), argument, seedOr(argument.subject().scenario().seed()));
+        return new Suite("run", outputOptions.of(json), out, junit).run(scenarios, this::read, step);
+    }
+
+    private ScenarioArgument read(String word) {
+        ScenarioText text = ScenarioText.read(word);
+        ScenarioArgument argument = text.parse(systems.isEmpty() ? null : systems.get(0), override.values(text.text()));
+        override.warnOfUnusedFiles();
+        scheduler.check(argument.subject());
+        return argument;
+    }
+
     private int runStudy(StudySpec study, Overrides overrides) throws FolderException {
+        String scenario = scenarios.get(0);
         if (!systems.isEmpty() || trace || keepGoing || paranoid || blind || scheduler.isExhaustive()) {
             throw new UsageException("'" + scenario
                     + "' is a study, which accepts only --set, --seed, --out, --json, --charts, --open and"
@@ -184,7 +228,7 @@ final class RunCommand extends Subcommand {
         }
     }
 
-    private int run(SingleRun run, ScenarioArgument argument, Seed root) throws FolderException {
+    private Suite.Ended run(SingleRun run, ScenarioArgument argument, Seed root) throws FolderException {
         RunOutput output = new RunOutput(run.output());
         try (Interruption interruption = Interruption.watch()) {
             output.begin(argument.subject(), root);
@@ -197,10 +241,18 @@ final class RunCommand extends Subcommand {
                     output.end(ordered.subject(), finished, folder, reproduction);
                     output.printException(finished.broken());
                     open.show(folder.path().resolve(RunFolder.REPORT));
-                    return ExitCode.of(finished.result().outcome());
+                    TestCase test = JUnitReport.ofRun(
+                            argument.folder(),
+                            finished.result(),
+                            new Redaction(ordered.subject().text()),
+                            reproduction.anywhere());
+                    return new Suite.Ended(ExitCode.of(finished.result().outcome()), test, reproduction, folder.path());
                 } catch (NotDeterministicException different) {
                     output.notDeterministic(different, reproduction);
-                    return ExitCode.NOT_DETERMINISTIC;
+                    return Suite.Ended.withError(
+                            ExitCode.NOT_DETERMINISTIC,
+                            argument,
+                            "not deterministic: " + reproduction.anywhere() + " --paranoid");
                 }
             }
         }

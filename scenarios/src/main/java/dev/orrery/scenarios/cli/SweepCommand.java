@@ -28,6 +28,7 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.source.ScenarioArgument;
+import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.scenarios.source.ScenarioText;
 import dev.orrery.scenarios.sweep.FailureFolders;
 import dev.orrery.scenarios.sweep.JUnitReport;
@@ -40,6 +41,7 @@ import dev.orrery.scenarios.sweep.SweepPlan;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -60,7 +62,9 @@ import picocli.CommandLine.Parameters;
                     + " summary also reports whether the goals were reached, and -v estimates what is left to find.",
             "",
             "The same seeds always give the same summary, regardless of the number of threads and of any"
-                    + " interruptions."
+                    + " interruptions.",
+            "",
+            "With several scenarios, all options apply to each, and the exit code is the worst one."
         },
         synopsisSubcommandLabel = "[merge PART...]",
         subcommands = SweepMergeCommand.class,
@@ -78,6 +82,7 @@ import picocli.CommandLine.Parameters;
             "  orrery sweep raft-nemesis --seeds 10000",
             "  orrery sweep my-scenario.yaml --seeds 0x0..0xFFFF --fail-fast",
             "  orrery sweep raft-nemesis --seeds 1000000 --time-limit 10m",
+            "  orrery sweep ci --seeds 50 --junit results.xml",
             "  orrery sweep raft-nemesis --seeds 1000000 --resume",
             "  orrery sweep raft-nemesis --seeds 10000 --json | jq .signatures",
             "  orrery sweep raft-nemesis --seeds 10000 --save-failures failures",
@@ -93,9 +98,10 @@ final class SweepCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SCENARIO",
-            arity = "0..1",
-            description = "A scenario file, the name of a bundled scenario, or - for standard input.")
-    private @Nullable String scenario;
+            arity = "0..*",
+            description =
+                    "A scenario file, a directory of them, the name of a bundled scenario, or - for standard input.")
+    private List<String> scenarios = List.of();
 
     @Option(
             names = "--seeds",
@@ -124,7 +130,7 @@ final class SweepCommand extends Subcommand {
     @Option(
             names = "--junit",
             paramLabel = "FILE",
-            description = "Also write the summary as a JUnit XML report for CI.")
+            description = "Also write a JUnit XML report for CI, with a test case for each scenario.")
     private @Nullable Path junit;
 
     @Option(names = "--json", description = "Print the summary as JSON instead of text.")
@@ -178,18 +184,28 @@ final class SweepCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException {
+    int execute() throws FolderException, IOException {
         checkOptions();
-        if (scenario == null) {
+        if (scenarios.isEmpty()) {
             throw new UsageException("missing required parameter: SCENARIO");
         }
-        ScenarioText text = ScenarioText.read(scenario);
-        Overrides values = override.values(text.text());
-        ScenarioArgument named =
-                VariantOptions.single(scenario, text, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
+        if (ScenarioSource.areSeveral(scenarios)) {
+            return new Suite("sweep", outputOptions.of(json), out, junit).run(scenarios, this::read, this::sweep);
+        }
+        ScenarioArgument named = read(scenarios.get(0));
         if (junit != null) {
             OutputFile.check(junit, OutputKind.JUNIT);
         }
+        return sweep(named, outputOptions.of(json)).exitCode();
+    }
+
+    private ScenarioArgument read(String word) {
+        ScenarioText text = ScenarioText.read(word);
+        Overrides values = override.values(text.text());
+        return VariantOptions.single(word, text, hunt ? values.and(new Overrides(List.of("hunt=true"))) : values);
+    }
+
+    private Suite.Ended sweep(ScenarioArgument named, CommandOutput output) throws FolderException {
         if (corpus != null) {
             Draft.check(corpus, OutputKind.CORPUS);
         }
@@ -201,7 +217,6 @@ final class SweepCommand extends Subcommand {
         SweepFolder folder = SweepFolder.of(out, plan);
         Part state = resume ? folder.resume(plan) : Part.begin(plan);
         folder.check();
-        CommandOutput output = outputOptions.of(json);
         try (Interruption interruption = Interruption.watch()) {
             new SweepOutput(output).begin(argument.subject(), plan);
             if (!resume
@@ -220,7 +235,7 @@ final class SweepCommand extends Subcommand {
         }
     }
 
-    private int run(
+    private Suite.Ended run(
             ScenarioArgument argument, SweepFolder folder, Part state, CommandOutput output, Interruption interruption)
             throws FolderException {
         long startedAt = System.nanoTime();
@@ -229,7 +244,10 @@ final class SweepCommand extends Subcommand {
                 ? sweep(argument.subject(), folder, state, output, interruption)
                 : engine.run(argument.subject(), state.plan());
         Function<Seed, Reproduction> reproduction = argument.reproductions(out, List.of());
-        Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, jobs.count());
+        int threads =
+                (int) Math.max(1, Math.min(jobs.count(), state.plan().range().count() - before));
+        Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, threads);
+        boolean isAlone = !ScenarioSource.areSeveral(scenarios);
         boolean acceptsHunt = !argument.subject().scenario().system().hasServices();
         // The terminal shows the messages as the programs wrote them. Files and JSON hide private values.
         if (!json) {
@@ -245,7 +263,6 @@ final class SweepCommand extends Subcommand {
             new SweepOutput(output).end(summary, pace, coverage, acceptsHunt);
         }
         override.warnOfUnusedFiles();
-
         new SweepOutput(output).printNextSteps(summary, reproduction);
         if (kept) {
             output.printPath("report", folder.report());
@@ -257,22 +274,27 @@ final class SweepCommand extends Subcommand {
                     + " still covers the first " + Format.count(folder.earlier(), "seed")
                     + "; use --resume to continue from there");
         }
-        if (junit != null) {
+        if (junit != null && isAlone) {
             String xml = JUnitReport.of(summary, pace.nanos() / 1e9, reproduction.andThen(Reproduction::anywhere));
             OutputFile.write(junit, OutputKind.JUNIT, xml);
         }
+        List<Path> failedRuns = List.of();
         if (summary.ending() != Ending.INTERRUPTED) {
             FailureFolders failures = new FailureFolders(argument, out, interruption.progress());
             try {
-                failures.write(summary).stream()
+                failedRuns = failures.write(summary);
+                failedRuns.stream()
                         .limit(output.verbose() ? Long.MAX_VALUE : 1)
                         .forEach(run -> output.printPath("run", run));
             } catch (NotDeterministicException different) {
                 report(output.symbols().failure("NOT DETERMINISTIC") + "  " + different.getMessage());
-                return ExitCode.NOT_DETERMINISTIC;
+                return Suite.Ended.withError(
+                        ExitCode.NOT_DETERMINISTIC, argument, "not deterministic: " + different.getMessage());
             }
-            Path cases = corpus != null || !hunt
-                    ? corpus
+            // A directory keeps one case for each kind of failure, so scenarios must not share it.
+            Path chosen = corpus == null || isAlone ? corpus : corpus.resolve(argument.folder());
+            Path cases = chosen != null || !hunt
+                    ? chosen
                     : out.resolve(argument.folder()).resolve("cases");
             if (cases != null) {
                 Consumer<Path> saved =
@@ -283,7 +305,11 @@ final class SweepCommand extends Subcommand {
                 failures.saveCases(summary, cases, saved, note -> report("note: " + note));
             }
         }
-        return ExitCode.of(summary.verdict(), interruption.isRequested());
+        return new Suite.Ended(
+                ExitCode.of(summary.verdict(), interruption.isRequested()),
+                JUnitReport.ofSweep(argument.folder(), summary, reproduction.andThen(Reproduction::anywhere)),
+                summary.firstSeedToReproduce().map(reproduction).orElse(null),
+                failedRuns.isEmpty() ? null : failedRuns.get(0));
     }
 
     private Part sweep(Subject subject, SweepFolder folder, Part state, CommandOutput output, Interruption interruption)

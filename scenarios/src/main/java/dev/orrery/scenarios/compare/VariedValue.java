@@ -58,6 +58,7 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
                 : valueIn(variant.subject().scenario(), key);
         return (value.isEmpty() ? variant.name() : Overrides.shown(key + "=" + value))
                 .replace(SYSTEM_OPTIONS, "")
+                .replaceAll("system\\.(nodes|servers)\\.zones=", "zones=")
                 .replace(", ", " ");
     }
 

@@ -4,7 +4,7 @@ package dev.orrery.scenarios.source;
 public final class InvalidScenarioException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    InvalidScenarioException(String report) {
+    public InvalidScenarioException(String report) {
         super(report);
     }
 }

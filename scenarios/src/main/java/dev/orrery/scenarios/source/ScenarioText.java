@@ -163,7 +163,8 @@ public final class ScenarioText {
         /** Returns the scenario, and rejects a study. */
         public ScenarioArgument scenario() {
             if (argument == null) {
-                throw new UsageException("'" + word + "' is a study, which only `orrery run` accepts");
+                throw new UsageException(
+                        "'" + word + "' is a study, which only `orrery run` accepts, and only by itself");
             }
             return argument;
         }

@@ -17,6 +17,8 @@ public record LockTerm(String client, long from, long until, End end, long claim
         /** The holder is still working. */
         NONE("still holds the lock"),
         RELEASED("released the lock"),
+        /** The holder was stopped cleanly, and released the lock without finishing its work. */
+        STOPPED("was stopped"),
         KILLED("went down"),
         PAUSED("was paused"),
         /** The holder could not reach the protected resource. */
@@ -46,7 +48,7 @@ public record LockTerm(String client, long from, long until, End end, long claim
         return end == End.DISCONNECTED ? claimedUntil : until;
     }
 
-    /** Returns whether the holder stopped working without releasing the lock. */
+    /** Returns whether a fault or an expired lease ended the term. */
     public boolean failed() {
         return end != End.NONE && end != End.RELEASED;
     }

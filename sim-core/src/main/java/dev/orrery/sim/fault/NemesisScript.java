@@ -27,6 +27,7 @@ final class NemesisScript {
 
     private final Mixture mixture;
     private final @Nullable DurationRange lengths;
+    private final boolean keepsDowntimes;
     private final int longDoublings;
     private final long active;
     private final long key;
@@ -46,10 +47,15 @@ final class NemesisScript {
      * @param key random key of the run's nemesis
      * @param horizon the nanoseconds during which faults may occur. A long episode takes at most half of them
      * @param special the faults that this system supports beyond the usual ones
+     * @param shortensCrashes whether a server may be down for less than the nemesis's own lengths
      */
-    NemesisScript(Nemesis nemesis, long key, long horizon, List<RandomFault> special) {
+    NemesisScript(Nemesis nemesis, long key, long horizon, List<RandomFault> special, boolean shortensCrashes) {
         this.key = Mix.combine(key, 1);
-        List<RandomFault> kinds = RandomFault.of(nemesis.profile(), special);
+        keepsDowntimes = nemesis.lengths() != null && !shortensCrashes;
+        // A rolling restart divides its time among the servers.
+        List<RandomFault> kinds = RandomFault.of(nemesis.profile(), special).stream()
+                .filter(kind -> !keepsDowntimes || !kind.name().equals("ROLLING"))
+                .toList();
         mixture = nemesis.swarm() ? Mixture.drawn(kinds, key) : Mixture.even(kinds);
         active = nemesis.swarm() ? drawn(millionths(nemesis), Mix.combine(key, 2)) : millionths(nemesis);
         lengths = nemesis.lengths();
@@ -125,10 +131,17 @@ final class NemesisScript {
         long more = Math.max(0, random.below(4) - 1);
         List<PlannedFault> faults =
                 new ArrayList<>(mixture.pick(random).generator().faults(random, begin, length));
+        long overrun = 0;
         for (; more > 0; more--) {
             long later = random.below(length);
-            faults.addAll(mixture.pick(random).generator().faults(random, begin + later, length - later));
+            RandomFault kind = mixture.pick(random);
+            long extra = keepsDowntimes && kind.profile() == Nemesis.Profile.CRASHES ? later : 0;
+            faults.addAll(kind.generator().faults(random, begin + later, length - later + extra));
+            overrun = Math.max(overrun, extra);
         }
-        return new Episode(faults, begin, begin + length);
+        if (keepsDowntimes) {
+            owedQuiet = quietFor(overrun);
+        }
+        return new Episode(faults, begin, begin + length + overrun);
     }
 }

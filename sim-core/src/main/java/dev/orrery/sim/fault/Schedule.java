@@ -64,10 +64,10 @@ final class Schedule {
      * @param deadline the virtual time before which the first fault is due; not in the future if a run may have no fault
      * @param special further kinds of fault that the system supports
      */
-    void add(Nemesis nemesis, long horizon, long deadline, List<RandomFault> special) {
+    void add(Nemesis nemesis, long horizon, long deadline, List<RandomFault> special, boolean shortensCrashes) {
         nextEpisode(
                 nemesis,
-                new NemesisScript(nemesis, simulation.seed().key("nemesis"), horizon, special),
+                new NemesisScript(nemesis, simulation.seed().key("nemesis"), horizon, special, shortensCrashes),
                 new BudgetCheck(nemesis.budget(), context),
                 deadline);
     }

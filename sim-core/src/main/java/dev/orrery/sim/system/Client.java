@@ -28,6 +28,15 @@ public interface Client {
     /** Called when a link or a stopped server refuses a message. The default implementation treats the message as lost. */
     default void refused(NodeId to, Message message) {}
 
+    /**
+     * Starts a graceful shutdown, like {@link dev.orrery.sim.node.Process#beginStop}. If it returns true, the client gets no further
+     * operations, and runs until it calls {@code Host.exit}. The default returns false, so the client ends immediately.
+     */
+    @API(status = API.Status.EXPERIMENTAL, since = "0.8.0")
+    default boolean beginStop() {
+        return false;
+    }
+
     /** Called when the client's process has ended, like {@link dev.orrery.sim.node.Process#dispose}. The default does nothing. */
     default void dispose() {}
 }

@@ -39,6 +39,8 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
     private boolean isSequence;
     /** Whether the load has ended, and the final reads come next. */
     private boolean isEnding;
+
+    private boolean isStopping;
     /** The next final read; null before the first and after the last. */
     private @Nullable Invocation finalRead;
 
@@ -143,6 +145,12 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
     }
 
     @Override
+    public boolean beginStop() {
+        isStopping = client.beginStop();
+        return isStopping;
+    }
+
+    @Override
     public void dispose() {
         pace.stop(clients.now());
         client.dispose();
@@ -202,6 +210,9 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
     }
 
     private void invokeNext() {
+        if (isStopping) {
+            return;
+        }
         long now = clients.now();
         boolean isPlanned = isPlannedDue(now);
         if (!isPlanned && now < loadAt) {

@@ -38,15 +38,15 @@ class NemesisTest {
     }
 
     private static NemesisScript script(boolean swarm, int intensity, long seed) {
-        return new NemesisScript(nemesis(Profile.ALL, swarm, intensity), Mix.mix64(seed), 0, List.of());
+        return new NemesisScript(nemesis(Profile.ALL, swarm, intensity), Mix.mix64(seed), 0, List.of(), false);
     }
 
     @ParameterizedTest
-    @CsvSource({"25s, , 6.4", "30s, , 12.8", "60s, , 25.6", "9h, , 51.2", "30s, 15s..20s, 20", "9h, 1s, 1"})
+    @CsvSource({"25s, , 6.4", "30s, , 12.8", "60s, , 25.6", "9h, , 51.2", "30s, 15s..20s, 40", "9h, 1s, 2"})
     void lengthsScaleWithTheRunAndKeepTheIntensity(String horizon, @Nullable String lengths, double longestSeconds) {
         Nemesis nemesis =
                 nemesis(Profile.ALL, false, 30).with(lengths == null ? null : DurationRange.parse(lengths), List.of());
-        NemesisScript script = new NemesisScript(nemesis, 1, Durations.parse(horizon), List.of());
+        NemesisScript script = new NemesisScript(nemesis, 1, Durations.parse(horizon), List.of(), false);
         LongSummaryStatistics active = new LongSummaryStatistics();
         long now = 0;
         for (int i = 0; i < MANY; i++) {
@@ -319,5 +319,23 @@ class NemesisTest {
             assertTrue(taken(seed, List::of) > 10, "seed " + seed);
             assertEquals(1, taken(seed, () -> List.of(first)), "seed " + seed);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, false"})
+    void serversAreDownForTheGivenLength(boolean shortensCrashes, boolean isHonoured) {
+        Nemesis nemesis = nemesis(Profile.CRASHES, false, 30).with(DurationRange.parse("10s"), List.of());
+        NemesisScript script = new NemesisScript(nemesis, 1, 0, List.of(), shortensCrashes);
+        long shortest = Long.MAX_VALUE;
+        for (int i = 0; i < 200; i++) {
+            for (PlannedFault planned : script.next(0, Long.MAX_VALUE).faults()) {
+                FaultAction action = planned.fault().action();
+                DurationRange down = action instanceof ProcessFault.Rolling rolling
+                        ? rolling.down()
+                        : action instanceof ProcessFault.Shutdown shutdown ? shutdown.restartAfter() : null;
+                shortest = down == null ? shortest : Math.min(shortest, down.min());
+            }
+        }
+        assertEquals(isHonoured, shortest == Durations.parse("10s"), "key 1");
     }
 }

@@ -72,4 +72,14 @@ final class OptionsTest {
                 "unknown option 'heart-beat': the options are election-timeout, heartbeat, max-entries, pre-vote, reads",
                 refusal("heart-beat", "1ms"));
     }
+
+    @Test
+    void percentageMayHaveItsSign() {
+        Option<Long> reads = Option.percent("reads", 10, 0, 100, "");
+        assertEquals(List.of(50L, 50L), List.of(reads.parse("50%"), reads.parse("50")));
+        assertThrows(IllegalArgumentException.class, () -> reads.parse("101%"));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> Option.count("keys", 1, 1, 100, "").parse("50%"));
+    }
 }

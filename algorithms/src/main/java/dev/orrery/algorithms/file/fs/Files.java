@@ -30,7 +30,7 @@ public final class Files implements WorkloadProvider, WorkloadHooks {
             1L << 40,
             "Mean size of an append. Sizes are chosen at random from 1 to twice the mean, so some appends end just"
                     + " before or after a block boundary.");
-    private static final Option<Long> PROGRAMS = Option.count(
+    private static final Option<Long> PROGRAMS = Option.percent(
             "programs",
             0,
             0,

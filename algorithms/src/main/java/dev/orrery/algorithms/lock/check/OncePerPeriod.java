@@ -82,7 +82,7 @@ public final class OncePerPeriod implements HistoryCheck {
                 && endedAt - last.invokedAt() - last.workNanos() < period
                 && terms.stream()
                         .noneMatch(term -> term.client().equals(last.client())
-                                && term.end() == LockTerm.End.KILLED
+                                && (term.end() == LockTerm.End.KILLED || term.end() == LockTerm.End.STOPPED)
                                 && term.until() >= last.invokedAt());
     }
 

@@ -10,6 +10,7 @@ import dev.orrery.algorithms.lock.system.LockAlgorithm;
 import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.RaftRules;
+import dev.orrery.algorithms.raft.RaftSettings;
 import dev.orrery.algorithms.raft.group.GroupMember;
 import dev.orrery.algorithms.raft.kv.RaftRoster;
 import dev.orrery.algorithms.statemachine.EffectListener;
@@ -40,7 +41,7 @@ public final class RaftLeaseLock extends ReplicatedLock {
 
     @Override
     protected List<Option<?>> ownOptions() {
-        return List.of(
+        return withRaftOptions(
                 LeaseOptions.LEASE,
                 LeaseOptions.DRIFT,
                 LeaseOptions.RENEWAL_TIMEOUT,
@@ -61,7 +62,7 @@ public final class RaftLeaseLock extends ReplicatedLock {
     protected LockAlgorithm algorithm(List<NodeId> servers, Options options, long retryNanos, LockRules rules) {
         Lease lease = LeaseOptions.renewedLease(options);
         long poll = options.get(POLL);
-        RaftOptions raft = RaftOptions.embedded(ReadMode.READ_INDEX, options.get(SnapshotOptions.AFTER));
+        RaftOptions raft = RaftSettings.embedded(options, ReadMode.READ_INDEX, options.get(SnapshotOptions.AFTER));
         RaftRoster roster = new RaftRoster(servers);
         return new LockAlgorithm() {
             @Override

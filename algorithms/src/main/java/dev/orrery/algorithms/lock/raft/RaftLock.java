@@ -5,6 +5,9 @@ import dev.orrery.algorithms.lock.LockRules;
 import dev.orrery.algorithms.lock.queue.Lease;
 import dev.orrery.algorithms.lock.queue.LeaseOptions;
 import dev.orrery.algorithms.lock.system.LockAlgorithm;
+import dev.orrery.algorithms.raft.RaftOptions;
+import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
+import dev.orrery.algorithms.raft.RaftSettings;
 import dev.orrery.algorithms.raft.kv.RaftRoster;
 import dev.orrery.algorithms.statemachine.snapshot.SnapshotOptions;
 import dev.orrery.sim.driver.Driver;
@@ -39,7 +42,7 @@ public final class RaftLock extends ReplicatedLock {
 
     @Override
     protected List<Option<?>> ownOptions() {
-        return List.of(
+        return withRaftOptions(
                 LeaseOptions.LEASE,
                 LeaseOptions.DRIFT,
                 LeaseOptions.RENEWAL_TIMEOUT,
@@ -68,6 +71,7 @@ public final class RaftLock extends ReplicatedLock {
         int permits = options.get(PERMITS).intValue();
         long delay = options.get(LeaseOptions.LOCK_DELAY);
         long tick = tick(options);
+        RaftOptions raft = RaftSettings.embedded(options, ReadMode.LOG, options.get(SnapshotOptions.AFTER));
         RaftRoster roster = new RaftRoster(servers);
         return new LockAlgorithm() {
             @Override
@@ -78,8 +82,7 @@ public final class RaftLock extends ReplicatedLock {
             @Override
             public Process server(Host host) {
                 LockTable table = new LockTable(lease.nanos() + TableClock.slack(tick), permits, delay);
-                return roster.booted(
-                        host.self(), TableClock.server(host, servers, table, tick, options.get(SnapshotOptions.AFTER)));
+                return roster.booted(host.self(), TableClock.server(host, servers, table, tick, raft));
             }
 
             @Override

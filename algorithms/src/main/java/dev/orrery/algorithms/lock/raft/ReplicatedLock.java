@@ -3,6 +3,7 @@ package dev.orrery.algorithms.lock.raft;
 import dev.orrery.algorithms.lock.check.LeaseKept;
 import dev.orrery.algorithms.lock.queue.Lease;
 import dev.orrery.algorithms.lock.system.LockProvider;
+import dev.orrery.algorithms.raft.RaftSettings;
 import dev.orrery.algorithms.raft.kv.RaftKv;
 import dev.orrery.algorithms.raft.kv.RaftRoster;
 import dev.orrery.sim.check.Check;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** A lock whose state is replicated by the servers of {@code raft-kv}, with the same events, roles and checks. */
 public abstract class ReplicatedLock extends LockProvider {
@@ -26,6 +28,18 @@ public abstract class ReplicatedLock extends LockProvider {
     protected static final Option<Long> POLL = Option.duration(
                     "poll", "20ms", "Interval at which a waiting client checks whether its turn has come.")
             .varied(AnyDuration.SAFE);
+
+    /** Returns some options of the lock, followed by the options of its servers. */
+    protected static List<Option<?>> withRaftOptions(Option<?>... own) {
+        List<Option<?>> all = new ArrayList<>(List.of(own));
+        all.addAll(RaftSettings.options(/* checkQuorum= */ false));
+        return all;
+    }
+
+    @Override
+    public final @Nullable String doubt(Options options) {
+        return RaftSettings.doubt(options);
+    }
 
     @Override
     protected List<EventType> ownEvents() {

@@ -1,7 +1,6 @@
 package dev.orrery.algorithms.lock.raft;
 
 import dev.orrery.algorithms.raft.RaftOptions;
-import dev.orrery.algorithms.raft.RaftOptions.ReadOptions.ReadMode;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.RaftServer;
 import dev.orrery.algorithms.raft.group.GroupMember;
@@ -38,14 +37,13 @@ public final class TableClock implements GroupMember.Service {
      * Creates a server that replicates a table with a clock.
      *
      * @param interval the interval between ticks, in nanoseconds, more than 0
-     * @param snapshotAfter the number of applied entries after which the log is compacted; 0 for never
      */
     public static RaftServer server(
-            Host host, List<NodeId> servers, StateMachine table, long interval, long snapshotAfter) {
+            Host host, List<NodeId> servers, StateMachine table, long interval, RaftOptions options) {
         return new GroupMember<>(
                         host,
                         servers,
-                        RaftOptions.embedded(ReadMode.LOG, snapshotAfter),
+                        options,
                         new RaftRules(),
                         table,
                         EffectListener.NONE,

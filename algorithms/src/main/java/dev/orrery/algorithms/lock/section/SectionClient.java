@@ -44,8 +44,12 @@ public final class SectionClient implements Client, Holder {
 
     private static final String LOST = "the lock was lost";
 
+    /** The time for which a stopping holder waits for the confirmation of its release. */
+    private static final long STOP_NANOS = 5_000_000_000L;
+
     private final Host host;
     private final DistributedLock lock;
+    private final DistributedLock notReentrant;
     private final NodeId resource;
     private final boolean reentrant;
     private final long retryNanos;
@@ -54,6 +58,7 @@ public final class SectionClient implements Client, Holder {
     private long entries;
     private long lastFence;
     private boolean isWaiting;
+    private boolean releasesOnStop;
     private @Nullable Section section;
     private Runnable stopped = () -> {};
 
@@ -66,6 +71,8 @@ public final class SectionClient implements Client, Holder {
         private @Nullable Completion completion;
         /** Whether the work continues without the lock, because it exceeded the maximum hold time. */
         private boolean isOverdue;
+
+        private boolean isWriting;
 
         Section(long work, Task task, Completion completion) {
             this.work = work;
@@ -88,6 +95,7 @@ public final class SectionClient implements Client, Holder {
         }
 
         private void write(CellValues read) {
+            isWriting = true;
             request(new WriteCells(id, read.life(), read.fence(), task.changes(read.values())), answer -> {
                 boolean accepted = ((CellsWritten) answer).accepted();
                 end(accepted ? "" : "the resource refused the write", accepted ? task.answer(read.values()) : null);
@@ -170,6 +178,7 @@ public final class SectionClient implements Client, Holder {
             Host host, DistributedLock lock, NodeId resource, boolean reentrant, long retryNanos, LockRules rules) {
         this.host = host;
         this.lock = reentrant ? new ReentrantLock(lock) : lock;
+        notReentrant = lock;
         this.resource = resource;
         this.reentrant = reentrant;
         this.retryNanos = retryNanos;
@@ -187,6 +196,34 @@ public final class SectionClient implements Client, Holder {
     /** Sets the action that runs when this client abandons its work, because it has checked its lease and found it expired. */
     public void whenStopped(Runnable action) {
         stopped = action;
+    }
+
+    /** Sets whether this client releases the lock when it is stopped cleanly. */
+    public void releaseOnStop(boolean releases) {
+        releasesOnStop = releases;
+    }
+
+    @Override
+    public boolean beginStop() {
+        if (!releasesOnStop || !lock.isHeld()) {
+            return false;
+        }
+        host.after("stop", 0, this::releaseAndExit);
+        return true;
+    }
+
+    private void releaseAndExit() {
+        if (!lock.isHeld()) {
+            host.exit(0);
+        } else if (section != null && section.isWriting) {
+            // The write could otherwise reach the resource after the successor's read.
+            host.after("stop", retryNanos, this::releaseAndExit);
+        } else {
+            section = null;
+            host.note("lock-handed-over", "fence", lastFence);
+            host.role("idle");
+            notReentrant.release(STOP_NANOS, new Exiting());
+        }
     }
 
     @Override
@@ -382,6 +419,23 @@ public final class SectionClient implements Client, Holder {
             isWaiting = false;
             host.role("idle");
             completion.info(why);
+        }
+    }
+
+    private final class Exiting implements DistributedLock.Attempt {
+        @Override
+        public void succeeded(long fence) {
+            host.exit(0);
+        }
+
+        @Override
+        public void failed(String why) {
+            host.exit(0);
+        }
+
+        @Override
+        public void unknown(String why) {
+            host.exit(0);
         }
     }
 

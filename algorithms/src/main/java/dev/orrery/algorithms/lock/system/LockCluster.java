@@ -30,6 +30,7 @@ final class LockCluster implements Cluster, ClusterHooks {
     private final NodeId resource;
     private final boolean fencing;
     private final boolean reentrant;
+    private final boolean releasesOnStop;
     private final boolean byMajority;
     private final long retryNanos;
     private final LockRules rules;
@@ -46,6 +47,7 @@ final class LockCluster implements Cluster, ClusterHooks {
             NodeId resource,
             boolean fencing,
             boolean reentrant,
+            boolean releasesOnStop,
             long retryNanos,
             LockRules rules,
             LockRules holderRules,
@@ -55,6 +57,7 @@ final class LockCluster implements Cluster, ClusterHooks {
         this.resource = resource;
         this.fencing = fencing;
         this.reentrant = reentrant;
+        this.releasesOnStop = releasesOnStop;
         this.byMajority = byMajority;
         this.retryNanos = retryNanos;
         this.rules = rules;
@@ -80,6 +83,7 @@ final class LockCluster implements Cluster, ClusterHooks {
     public Client client(Host host, Driver driver) {
         SectionClient client =
                 new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, holderRules);
+        client.releaseOnStop(releasesOnStop);
         client.whenStopped(() -> stoppedHolders++);
         return client;
     }
@@ -151,7 +155,7 @@ final class LockCluster implements Cluster, ClusterHooks {
     private Stream<Fact> failedHolders() {
         List<LockTerm> all = terms.terms();
         return IntStream.range(0, all.size())
-                .filter(i -> all.get(i).failed())
+                .filter(i -> all.get(i).failed() && all.get(i).end() != LockTerm.End.STOPPED)
                 .mapToObj(i -> {
                     LockTerm term = all.get(i);
                     boolean isStopped = term.end() == LockTerm.End.KILLED || term.end() == LockTerm.End.PAUSED;

@@ -78,6 +78,8 @@ final class TermRecorder implements Observer {
     public void note(NodeId node, String event, String field, long value, long at) {
         if (event.equals("lock-released")) {
             close(node, End.RELEASED, at);
+        } else if (event.equals("lock-handed-over")) {
+            close(node, End.STOPPED, at);
         } else if (event.equals("lock-lost")) {
             close(node, End.EXPIRED, at);
         }

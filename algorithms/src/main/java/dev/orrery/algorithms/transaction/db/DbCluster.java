@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.lock.raft.TableClock;
+import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.transaction.lock.DeadlockPolicy;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
 import dev.orrery.algorithms.transaction.service.LockService;
@@ -32,6 +33,7 @@ final class DbCluster implements Cluster, ClusterHooks {
 
     private final List<NodeId> servers;
     private final List<NodeId> lockServers;
+    private final RaftOptions raft;
     private final long leaseNanos;
     private final DbOptions options;
     private final Database database;
@@ -52,12 +54,14 @@ final class DbCluster implements Cluster, ClusterHooks {
     DbCluster(
             List<NodeId> servers,
             List<NodeId> lockServers,
+            RaftOptions raft,
             DbOptions options,
             DbRules rules,
             long leaseNanos,
             int replicas) {
         this.servers = List.copyOf(servers);
         this.lockServers = List.copyOf(lockServers);
+        this.raft = raft;
         this.leaseNanos = leaseNanos;
         this.options = options;
         owners = new KeyOwners(servers, replicas);
@@ -80,7 +84,7 @@ final class DbCluster implements Cluster, ClusterHooks {
     private Process lockServer(Host host) {
         long tick = leaseNanos / TICKS_PER_LEASE;
         LockService state = new LockService(options.policy(), leaseNanos + TableClock.slack(tick));
-        return TableClock.server(host, lockServers, state, tick, options.maxRecords());
+        return TableClock.server(host, lockServers, state, tick, raft);
     }
 
     @Override

@@ -35,8 +35,7 @@ final class ThresholdEvidence {
                 .flatMap(each -> Stream.ofNullable(each.zone()))
                 .findFirst()
                 .orElse(limited.part().zone());
-        Threshold.Part part =
-                new Threshold.Part(zone, limited.part().from(), limited.part().until());
+        Threshold.Part part = limited.part().inZone(zone);
         Threshold threshold = missed.on(new Metric(
                 limited.name(),
                 limited.kind(),

@@ -25,13 +25,16 @@ public final class ZonedNodes {
                 List.of(new Entry(count.scalarHere("count"), count), new Entry(count.scalarHere("zones"), names))));
     }
 
-    /** Returns the distinct zones in any form of the nodes, in order. */
+    /** Returns the distinct zones in any form of the nodes, or in a workload, in order. */
     public static List<String> zones(@Nullable YamlNode nodes) {
         if (nodes instanceof Sequence list) {
             return list.items().stream()
                     .flatMap(node -> node.texts("zone").stream())
                     .distinct()
                     .toList();
+        }
+        if (nodes != null && nodes.at("zones") instanceof YamlNode.Mapping counts) {
+            return counts.entries().stream().map(entry -> entry.key().text()).toList();
         }
         return nodes == null
                 ? List.of()

@@ -59,6 +59,7 @@ final class ResultMigration {
                  "attempts": {"operations": 0, "retries": 0, "most": 0, "window": 1, "first": [], "retried": []},
                  "capacity": {"remark": "", "servers": [], "hotKeys": []},
                  "impact": {"operation": "all", "periods": [], "atLeastFrom": {}}}""");
+        result.fill("system", "{\"zones\": {}, \"roundTrips\": {}}");
         result.fill("capacity", "{\"latencyRemarks\": []}");
         result.fill("impact", "{\"openOutages\": [], \"slowFrom\": 0, \"facts\": []}");
         result.fill("impact.periods", "{\"during\": [], \"zoneOutages\": {}, \"successions\": {}}");

@@ -70,12 +70,12 @@ public final class ParallelRuns {
     }
 
     /**
-     * Executes the runs on new threads, and returns when no further result is wanted.
+     * Executes the runs on new threads, at most one for each run, and returns when no further result is wanted.
      *
      * @param nanos the time limit in nanoseconds
      */
     public <E extends Exception> void execute(int threads, long nanos, Saver<E> saver) throws E {
-        for (int i = 1; i <= threads; i++) {
+        for (long i = Math.min(threads, count - next); i > 0; i--) {
             Thread thread = new Thread(this::work, "runs-" + i);
             thread.setDaemon(true);
             thread.start();

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -19,6 +20,11 @@ public record CommandOutput(
     /** Returns whether people see more than the verdict. */
     public boolean isDetailed() {
         return !json && !quiet;
+    }
+
+    /** Returns an output that prints only errors and notes. */
+    public CommandOutput silent() {
+        return new CommandOutput(new PrintWriter(Writer.nullWriter()), err, symbols, true, false, false);
     }
 
     /** Prints lines of the result. Those that are longer than a line of the terminal are broken between words. */

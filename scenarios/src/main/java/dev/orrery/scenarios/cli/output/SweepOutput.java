@@ -5,7 +5,6 @@ import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
-import dev.orrery.scenarios.sweep.Group;
 import dev.orrery.scenarios.sweep.Summary;
 import dev.orrery.scenarios.sweep.SummaryJson;
 import dev.orrery.scenarios.sweep.SummaryJson.Pace;
@@ -13,7 +12,6 @@ import dev.orrery.scenarios.sweep.SweepPlan;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code orrery sweep}. */
@@ -74,13 +72,9 @@ public record SweepOutput(CommandOutput output) {
         if (output.json()) {
             return;
         }
-        Stream.concat(
-                        summary.failures().stream(),
-                        summary.doubts().stream().filter(doubt -> summary.verdict() != Verdict.PASS))
-                .limit(1)
-                .map(Group::smallest)
-                .forEach(seed -> output.printField(
-                        "reproduce", reproduction.apply(new Seed(seed)).typed()));
+        summary.firstSeedToReproduce()
+                .ifPresent(seed ->
+                        output.printField("reproduce", reproduction.apply(seed).typed()));
         if (summary.ending() == Ending.INTERRUPTED || summary.ending() == Ending.TIME_LIMIT) {
             output.printField("to resume", "run the same command with --resume");
         }

@@ -33,7 +33,7 @@ final class ClientKeys {
 
     private static final Key<WorkloadSpec, ClientZones> ZONES = Key.<WorkloadSpec, ClientZones>of(
                     "zones",
-                    new ClientZonesForm(),
+                    new ZonesForm("client", Load.MAX_CLIENTS),
                     workload -> workload.zones().equals(ClientZones.NONE) || isOne(workload.zones())
                             ? null
                             : workload.zones(),

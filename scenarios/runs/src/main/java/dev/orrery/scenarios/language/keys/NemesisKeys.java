@@ -92,7 +92,7 @@ final class NemesisKeys {
                     "for",
                     Scalars.RANGE,
                     Nemesis::lengths,
-                    "The length of each period with faults, from 1ms to 720h. To cause failovers, make it longer than your system's failure detector waits.")
+                    "The length of each period with faults, from 1ms to 720h. Each kill, stop or pause lasts that long, so there are no rolling restarts. To cause failovers, make it longer than your system's failure detector waits.")
             .defaultDescription("mostly 100ms to 6.4s, and sometimes up to half of the run or 51.2s")
             .examples("500ms", "1s..2s");
 

@@ -180,7 +180,11 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
             return (range.fromZero() ? Scalars.RANGE_FROM_0 : Scalars.RANGE).schema(none);
         }
         if (form instanceof Option.Form.Count count) {
-            return Scalars.number(count.min(), count.max()).schema(none);
+            Map<String, Object> number =
+                    Scalars.number(count.min(), count.max()).schema(none);
+            return count.isPercentage()
+                    ? JsonText.object("anyOf", List.of(number, Scalars.pattern("^[0-9]+%$")))
+                    : number;
         }
         if (form instanceof Option.Form.Choice choice) {
             return JsonText.object("enum", choice.words());

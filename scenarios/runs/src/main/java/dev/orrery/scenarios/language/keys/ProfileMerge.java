@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.ReleaseDefaults;
+import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
@@ -8,15 +10,21 @@ import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
 import dev.orrery.scenarios.language.ZonedNodes;
 import dev.orrery.scenarios.language.form.Scope;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +40,14 @@ final class ProfileMerge {
     private static final String ZONES = "zones";
     private static final String BETWEEN = "between";
 
-    private final Scope scope;
+    private static final String REGIONS = "regions";
 
-    ProfileMerge(Scope scope) {
+    private final Scope scope;
+    private final ReleaseDefaults defaults;
+
+    ProfileMerge(Scope scope, ReleaseDefaults defaults) {
         this.scope = scope;
+        this.defaults = defaults;
     }
 
     /** Returns the tree of a scenario with its profiles. Names that are unknown remain, for the form of their key to report them. */
@@ -82,9 +94,58 @@ final class ProfileMerge {
                                 + ": use fewer zones, or configure 'network' yourself");
                 return scenario;
             }
-            part = own.isEmpty() ? part : (Mapping) Objects.requireNonNull(renamed(part, places, own));
+            part = (Mapping) Objects.requireNonNull(renamed(part, places, zoneNames(scenario, named, part, own)));
         }
-        return merge(scenario, withKnownOptions(part, system));
+        return merge(scenario, withKnownOptions(part, system, scenario, named));
+    }
+
+    /**
+     * Returns the scenario's name for each place of a profile. A place's own name, or its region's, selects that place. Other names get the
+     * remaining places in alphabetical order, so the order of the servers never matters.
+     */
+    private Map<String, String> zoneNames(Mapping scenario, YamlNode named, Mapping profile, List<String> servers) {
+        List<String> places = profile.texts("workload", ZONES);
+        List<String> regions = profile.find(REGIONS) == null ? places : profile.texts(REGIONS);
+        Map<String, String> names = new TreeMap<>();
+        if (!defaults.placesZonesByName()) {
+            (servers.isEmpty() ? places : servers).forEach(zone -> names.put(places.get(names.size()), zone));
+            return names;
+        }
+        Set<String> zones = new LinkedHashSet<>(servers);
+        zones.addAll(ZonedNodes.zones(scenario.find("workload")));
+        List<String> others = new ArrayList<>();
+        for (String zone : zones) {
+            int index = Math.max(places.indexOf(zone), regions.indexOf(zone));
+            if (index < 0 || names.putIfAbsent(places.get(index), zone) != null) {
+                others.add(zone);
+            }
+        }
+        List<String> free =
+                places.stream().filter(place -> !names.containsKey(place)).toList();
+        if (Collections.disjoint(others, servers)) {
+            // Clients stay in a place without servers, so that topologies are compared under the same load.
+            List<String> style = Collections.disjoint(zones, regions) ? places : regions;
+            boolean hasTooFewClients =
+                    scenario.texts("workload", "clients").stream().anyMatch(n -> n.matches("[12]"));
+            if (servers.isEmpty() || !hasTooFewClients) {
+                free.forEach(place -> names.put(place, style.get(places.indexOf(place))));
+            }
+            return names;
+        }
+        List<String> guesses = new ArrayList<>();
+        for (String zone : others.stream().limit(free.size()).sorted().toList()) {
+            String place = free.get(guesses.size());
+            names.put(place, zone);
+            guesses.add(zone + " is its " + regions.get(places.indexOf(place)));
+        }
+        if (scenario.at("network", "distances") == null) {
+            note(scenario, named, "has other zone names, so " + Counted.listed(guesses));
+        }
+        return names;
+    }
+
+    private static void note(Mapping scenario, YamlNode profile, String text) {
+        Invocation.note(String.join("", scenario.texts("name")) + ": " + ((Scalar) profile).text() + " " + text);
     }
 
     private static String nodesKey(Mapping system) {
@@ -98,7 +159,7 @@ final class ProfileMerge {
     }
 
     /** Returns a part with other names of its zones, which stand only in lists; null for the distance of a zone without a name. */
-    private static @Nullable YamlNode renamed(YamlNode node, List<String> zones, List<String> names) {
+    private static @Nullable YamlNode renamed(YamlNode node, List<String> zones, Map<String, String> names) {
         if (node instanceof Mapping mapping) {
             List<Entry> entries = new ArrayList<>();
             for (Entry entry : mapping.entries()) {
@@ -119,10 +180,11 @@ final class ProfileMerge {
         }
         List<YamlNode> items = new ArrayList<>();
         for (YamlNode item : list.items()) {
-            int zone = item instanceof Scalar text ? zones.indexOf(text.text()) : -1;
-            YamlNode other = zone < 0
-                    ? renamed(item, zones, names)
-                    : zone < names.size() ? item.scalarHere(names.get(zone)) : null;
+            YamlNode other = item instanceof Scalar zone && zones.contains(zone.text())
+                    ? Optional.ofNullable(names.get(zone.text()))
+                            .map(item::scalarHere)
+                            .orElse(null)
+                    : renamed(item, zones, names);
             if (other != null) {
                 items.add(other);
             }
@@ -130,19 +192,30 @@ final class ProfileMerge {
         return list.listHere(items);
     }
 
-    /** Returns a part without the options that the scenario's system does not have. */
-    private Mapping withKnownOptions(Mapping part, @Nullable Mapping system) {
+    /** Returns a part without the options that the scenario's system does not have, and reports them in a note. */
+    private Mapping withKnownOptions(Mapping part, @Nullable Mapping system, Mapping scenario, YamlNode named) {
         if (!(part.find(SYSTEM) instanceof Mapping own) || !(own.find(OPTIONS) instanceof Mapping options)) {
             return part;
         }
-        List<String> known = provider(system).map(SystemProvider::options).orElse(List.of()).stream()
+        Optional<SystemProvider> provider = provider(system).filter(each -> defaults.takesProfileOptions(each.name()));
+        List<String> known = provider.map(SystemProvider::options).orElse(List.of()).stream()
                 .map(Option::name)
                 .toList();
         List<Entry> left = options.entries().stream()
                 .filter(entry -> known.contains(entry.key().text()))
                 .toList();
-        Mapping fitting = options.mappingHere(left);
-        return with(part, SYSTEM, with(own, OPTIONS, fitting));
+        List<String> dropped = options.entries().stream()
+                .map(entry -> entry.key().text())
+                .filter(name -> !known.contains(name))
+                .toList();
+        if (provider.isPresent() && !dropped.isEmpty()) {
+            note(
+                    scenario,
+                    named,
+                    "sets " + Counted.listed(dropped) + ", which "
+                            + provider.get().name() + " does not have");
+        }
+        return with(part, SYSTEM, with(own, OPTIONS, options.mappingHere(left)));
     }
 
     /** Returns a mapping with the keys of another one that it does not have. */
@@ -153,7 +226,9 @@ final class ProfileMerge {
             YamlNode value = own.find(key.equals(ZONES) && own.find(ZONE) != null ? ZONE : key);
             if (key.equals(NODES)) {
                 merged = with(merged, nodesKey(own), inZones(own, (Mapping) entry.value()));
-            } else if (value == null && !key.equals(Profile.ABOUT) && !isTooLong(key, entry.value(), own)) {
+            } else if (value == null
+                    && !List.of(Profile.ABOUT, REGIONS).contains(key)
+                    && !isTooLong(key, entry.value(), own)) {
                 merged = with(merged, key, entry.value());
             } else if (value instanceof Mapping inner
                     && entry.value() instanceof Mapping more

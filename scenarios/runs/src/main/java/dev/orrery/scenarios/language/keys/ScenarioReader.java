@@ -94,7 +94,8 @@ public final class ScenarioReader {
         ReleaseDefaults defaults = ReleaseDefaults.in(String.join("\n", source.lines()));
         Scenario scenario = root.at("services") != null
                 ? ServiceScenarioKeys.read((YamlNode.Mapping) Migration.scenario(root, defaults), scope)
-                : ScenarioKeys.SHAPE.read(Migration.scenario(new ProfileMerge(scope).applyTo(root), defaults), scope);
+                : ScenarioKeys.SHAPE.read(
+                        Migration.scenario(new ProfileMerge(scope, defaults).applyTo(root), defaults), scope);
         return scenario == null ? null : scenario.withDefaults(defaults);
     }
 

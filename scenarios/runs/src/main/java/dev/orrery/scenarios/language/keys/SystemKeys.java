@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
+import dev.orrery.scenarios.ClientZones;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.SystemSpec.Node;
@@ -147,21 +148,23 @@ final class SystemKeys {
                     Scalars.count(1, SystemSpec.MAX_NODES),
                     List::size,
                     "The number of servers, which are named n1, n2 and so on.")
-            .required()
+            .whenOmitted(0, "the sum of the counts in `zones`, or one server in each listed zone")
             .examples("3", "5")
             .exampleSiblings("zones: [a, b]");
 
-    private static final Key<List<Node>, List<String>> NODE_ZONES = Key.<List<Node>, List<String>>of(
+    private static final Key<List<Node>, ClientZones> NODE_ZONES = Key.<List<Node>, ClientZones>of(
                     "zones",
-                    new ListForm<>("a list of zones", Scalars.NAME, 1, true),
-                    nodes -> nodes.stream()
-                            .flatMap(node -> Stream.ofNullable(node.zone()))
-                            .distinct()
-                            .toList(),
-                    "The zones of the servers, assigned round-robin. For example, with zones a and b, n1 and n3 are"
-                            + " in zone a.")
+                    new ZonesForm("server", SystemSpec.MAX_NODES),
+                    nodes -> new ClientZones(
+                            nodes.stream()
+                                    .flatMap(node -> Stream.ofNullable(node.zone()))
+                                    .distinct()
+                                    .toList(),
+                            List.of()),
+                    "The zones of the servers. A list is assigned round-robin: with [a, b], n1 and n3 are in zone a. A mapping"
+                            + " has a count for each zone: with {a: 2, b: 1}, n1 and n2 are in zone a.")
             .required()
-            .examples("[a, b, c]", "[b, a, c]")
+            .examples("[a, b, c]", "[b, a, c]", "{a: 1, b: 2}")
             .exampleSiblings("count: 3");
 
     private static final Shape<List<Node>> IN_ZONES = Shape.<List<Node>>of(
@@ -171,6 +174,7 @@ final class SystemKeys {
                             + "faults: [{partition: {shape: zone, target: {zone: b}}, at: 1s, for: 1s}]")
             .key(NODE_COUNT)
             .key(NODE_ZONES)
+            .rule(SystemKeys::checkCount)
             .make(values -> inZones(values.get(NODE_COUNT), values.get(NODE_ZONES)));
 
     private static final Key<SystemSpec, String> NAME = Key.<SystemSpec, String>of(
@@ -206,7 +210,7 @@ final class SystemKeys {
                                             .equals(numbered(system.hooks().defaultNodes(system.options())))
                             ? null
                             : system.nodes(),
-                    "The initial nodes. Give a count (for n1, n2 and so on), a count with zones, or a list of"
+                    "The initial nodes. Give a count (for n1, n2 and so on), zones with counts, or a list of"
                             + " names with optional zones and weights. For a lock, the last node is the protected resource.")
             .defaultDescription("5, but 2 for central-lock and 7 for ring-fs")
             .examples(
@@ -302,10 +306,22 @@ final class SystemKeys {
                 .toList();
     }
 
-    private static List<Node> inZones(int count, List<String> zones) {
-        return IntStream.rangeClosed(1, count)
-                .mapToObj(number -> new Node("n" + number, zones.get((number - 1) % zones.size())))
+    private static List<Node> inZones(int count, ClientZones zones) {
+        int listed = zones.counts().isEmpty() ? zones.names().size() : (int) zones.total();
+        return IntStream.rangeClosed(1, count == 0 ? listed : count)
+                .mapToObj(number -> new Node("n" + number, zones.zoneOf(number - 1)))
                 .toList();
+    }
+
+    private static void checkCount(Values values, Scope scope) {
+        Integer count = values.find(NODE_COUNT);
+        ClientZones zones = values.find(NODE_ZONES);
+        if (count != null && count > 0 && zones != null && zones.total() > 0 && zones.total() != count) {
+            scope.problem(
+                    ProblemCode.NOT_A_NUMBER,
+                    values.at(NODE_COUNT),
+                    "the zones have " + zones.total() + " servers, not " + count + ": remove 'count'");
+        }
     }
 
     private static boolean hasCountedServers(SystemSpec system) {

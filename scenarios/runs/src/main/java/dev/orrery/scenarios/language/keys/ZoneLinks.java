@@ -114,6 +114,14 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
         links.warnAboutMissing(network, at, scope);
     }
 
+    /** Returns the median round trips in nanoseconds, by pair of zones, such as {@code a and b}. */
+    public static Map<String, Long> roundTrips(NetworkConfig network) {
+        Map<String, Long> times = new LinkedHashMap<>();
+        network.distances()
+                .forEach(each -> times.putIfAbsent(String.join(" and ", pair(each)), 2 * median(each.latency())));
+        return times;
+    }
+
     private static long median(Distribution latency) {
         // As an unsigned draw, this is one half.
         return latency.sample(Long.MIN_VALUE);

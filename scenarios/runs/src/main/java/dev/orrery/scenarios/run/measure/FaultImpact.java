@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run.measure;
 
 import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Threshold.During;
 import dev.orrery.scenarios.result.Harm;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.ImpactTable;
@@ -64,6 +65,7 @@ public final class FaultImpact {
 
     private final long slowFrom;
     private @Nullable Boolean hasCaches;
+
     private final Set<Long> openOutages = new TreeSet<>();
 
     /** A stretch with what its clients saw. The time without a fault joins several stretches. */
@@ -142,6 +144,16 @@ public final class FaultImpact {
                 isDetailed ? facts(periods) : List.of());
     }
 
+    /** Restricts some requests and their outages to those that count in the rows with faults, or in the row without. */
+    MeasuredRequests only(MeasuredRequests some, During during) {
+        Row first = rows().get(0);
+        Set<Request> requests = first.requests().stream().collect(Collectors.toSet());
+        boolean isFirst = during == During.NO_FAULT;
+        return some.only(
+                request -> requests.contains(request) == isFirst,
+                outage -> first.joined().contains(stretches.all.get(indexOf(outage))) == isFirst);
+    }
+
     /** Returns the time without a fault, and then the stretches. The former includes each harmless stretch that follows a fault's end. */
     private List<Row> rows() {
         List<List<Request>> divided = stretches.divide(metrics.ledger().all());
@@ -163,6 +175,7 @@ public final class FaultImpact {
             }
         }
         List<Row> kept = new ArrayList<>(rows.subList(0, 1));
+        long outageEnd = 0;
         for (Row row : rows.subList(1, rows.size())) {
             if (row.faults().stream()
                             .allMatch(fault -> fault.at() < fault.activeUntil()
@@ -170,10 +183,16 @@ public final class FaultImpact {
                     && row.outages().isEmpty()
                     && row.zoneOutages().isEmpty()
                     && row.requests().stream().noneMatch(this::isHarmed)) {
-                kept.get(0).requests().addAll(row.requests());
+                // An outage can outlast its fault, and delay requests by too little to call them slow.
+                for (Request request : row.requests()) {
+                    kept.get(request.dueAt() < outageEnd ? kept.size() - 1 : 0)
+                            .requests()
+                            .add(request);
+                }
                 kept.get(0).joined().add(row.stretch());
             } else {
                 kept.add(row);
+                outageEnd = row.outages().stream().mapToLong(Outage::to).reduce(outageEnd, Math::max);
             }
         }
         return kept;

@@ -115,6 +115,9 @@ final class RunSetup {
 
     /** Starts faults whose times count from now. */
     void startFaults(FaultPlan plan) {
+        if (!scenario.defaults().keepsDowntimes()) {
+            faults.shortenCrashes();
+        }
         if (!scenario.defaults().fitsFaultsToRun()) {
             faults.start(plan);
             return;

@@ -1,5 +1,5 @@
-# Networks and machines. What a scenario with `profile: aws-three-zones` does not say itself is taken from here, options only if its system has
-# them. Latencies are one way: half of a measured round trip. Comments name the sources.
+# Networks and machines. What a scenario with `profile: aws-three-zones` does not say itself is taken from here, with a note about options that its
+# system lacks. Latencies are one way: half of a measured round trip. Comments name the sources.
 
 lan:
   about: "Machines in one room, with a 1 Gbit/s network and NVMe disks."
@@ -36,6 +36,7 @@ aws-three-zones:
 
 wan-three-regions:
   about: "Virtual machines in us-east (a), us-west (b) and Europe (c), with gp3 disks."
+  regions: [us-east, us-west, europe]                 # a scenario may use these names instead of a, b and c
   # 66, 64 and 146 ms round trip: cloudping.co, 2019-09-11. The tails are assumed.
   network:
     latency: {distribution: lognormal, median: 130us, p99: 200us}

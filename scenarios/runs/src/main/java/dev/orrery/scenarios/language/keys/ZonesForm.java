@@ -8,21 +8,24 @@ import dev.orrery.scenarios.language.form.Definitions;
 import dev.orrery.scenarios.language.form.Form;
 import dev.orrery.scenarios.language.form.ListForm;
 import dev.orrery.scenarios.language.form.Scope;
-import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
-/** The zones of the clients: a list of zones that take turns, or a mapping of zones to numbers of clients. */
-final class ClientZonesForm implements Form<ClientZones> {
+/**
+ * The zones of the clients or the servers: a list of zones that take turns, or a mapping of zones to counts.
+ *
+ * @param noun {@code client} or {@code server}
+ * @param max their maximum number
+ */
+record ZonesForm(String noun, int max) implements Form<ClientZones> {
     private static final Form<List<String>> NAMES = new ListForm<>("a list of zones", Scalars.NAME, 1, true);
-    private static final Form<Integer> COUNT = Scalars.count(1, Load.MAX_CLIENTS);
 
     @Override
     public String expected() {
-        return "a list of zones such as [a, b], or a mapping of zones to client counts such as {a: 4, b: 2}";
+        return "a list of zones such as [a, b], or a mapping of zones to " + noun + " counts such as {a: 4, b: 2}";
     }
 
     @Override
@@ -39,18 +42,18 @@ final class ClientZonesForm implements Form<ClientZones> {
         List<Integer> counts = new ArrayList<>();
         for (YamlNode.Entry entry : mapping.entries()) {
             String name = Scalars.NAME.read(entry.key(), scope);
-            Integer count = COUNT.read(entry.value(), scope);
+            Integer count = Scalars.count(1, max).read(entry.value(), scope);
             if (name != null && count != null) {
                 names.add(name);
                 counts.add(count);
             }
         }
         ClientZones zones = new ClientZones(names, counts);
-        if (zones.total() > Load.MAX_CLIENTS) {
+        if (zones.total() > max) {
             scope.problem(
                     ProblemCode.NOT_A_NUMBER,
                     node,
-                    "the zones have " + zones.total() + " clients in total, but the maximum is " + Load.MAX_CLIENTS);
+                    "the zones have " + zones.total() + " " + noun + "s in total, but the maximum is " + max);
             return null;
         }
         return names.size() == mapping.entries().size() ? zones : null;
@@ -81,6 +84,6 @@ final class ClientZonesForm implements Form<ClientZones> {
                                 "minProperties",
                                 1,
                                 "additionalProperties",
-                                COUNT.schema(definitions))));
+                                Scalars.count(1, max).schema(definitions))));
     }
 }
