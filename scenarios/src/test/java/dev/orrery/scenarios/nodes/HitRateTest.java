@@ -178,7 +178,7 @@ final class HitRateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'key,requests~a,5~b,2', 9", "a~b~a, 9kB"})
+    @CsvSource({"'key,requests~a,5~b,2', 9", "a~a~b~b~c~c, 9", "a~b~a, 9kB"})
     void fileWithoutOrderOrSizesIsRejected(String keys, String size) throws IOException {
         assertEquals(
                 2,

@@ -25,6 +25,9 @@ public final class CacheReplay {
         }
     }
 
+    /** The size as the user wrote it. */
+    final String text;
+
     final long size;
     final boolean isBytes;
     int requests;
@@ -40,6 +43,7 @@ public final class CacheReplay {
 
     /** Creates an empty replay for caches of a size such as {@code 10000} keys or {@code 64MiB}. */
     public CacheReplay(String text) {
+        this.text = text;
         isBytes = text.matches("\\d{1,9} ?[A-Za-z]+");
         size = isBytes ? Sizes.parse(text) : text.matches("\\d{1,12}") ? Long.parseLong(text) : 0;
         if (size < 1 || size > 1L << 47) {
@@ -56,6 +60,13 @@ public final class CacheReplay {
         sizes[number] = isBytes ? Math.max(sizes[number], bytes) : 1;
         uncacheable.set(requests, !isCacheable);
         keys[requests++] = number;
+    }
+
+    /** Returns whether several keys repeat, but only directly after themselves. */
+    boolean isSorted() {
+        return numbers.size() > 2
+                && requests >= 2 * numbers.size()
+                && IntStream.range(1, requests).allMatch(request -> keys[request] >= keys[request - 1]);
     }
 
     /**

@@ -24,7 +24,7 @@ record HitRateReport(HitRates rates) {
 
     String headline() {
         Policy other = rates.policies.get(1);
-        String size = rates.replay.isBytes ? Format.bytes(rates.replay.size) : Format.count(rates.replay.size, "key");
+        String size = rates.replay.isBytes ? rates.replay.text : Format.count(rates.replay.size, "key");
         return "With " + size + " per cache, the hit rate is " + text(rates.now()) + ". With " + other.name()
                 + ", it would be " + text(other.result()) + ".";
     }
@@ -90,7 +90,8 @@ record HitRateReport(HitRates rates) {
         for (Policy policy : rates.policies) {
             lines.add(Line.of(
                     policy.name(),
-                    Stroke.MEASURED,
+                    // The reference often lies on the line of hashing.
+                    lines.size() == 2 ? Stroke.EXPECTED : Stroke.MEASURED,
                     rates.sizes,
                     size -> size / unit,
                     size -> 100 * policy.bySize().get(rates.sizes.indexOf(size)).hitRate()));

@@ -43,6 +43,9 @@ public final class HitRates {
             throw new IllegalArgumentException("--cache-size needs a line for each request, not counts");
         } else if (Arrays.stream(replay.sizes).allMatch(size -> size == 0)) {
             throw new IllegalArgumentException("--cache-size in bytes needs a log with sizes; give a number of keys");
+        } else if (replay.isSorted()) {
+            throw new IllegalArgumentException(
+                    "--cache-size needs the requests in their real order, but this file is sorted by key");
         }
         ChosenPlacement input = analysis.input;
         nodes = analysis.current.nodes();
@@ -93,7 +96,7 @@ public final class HitRates {
                 .filter(node -> !analysis.unprotected.contains(node)
                         && (input.assumed() ? nodes.size() > 1 : !analysis.failures.isEmpty()))
                 .ifPresent(node -> measure(
-                        node + " fails",
+                        node + " fails" + (input.then() == null ? "" : " without that change"),
                         input.assumed()
                                 ? inTurn(nodes.leave(node))
                                 : byKey(input.placement().failing(List.of(node)))));

@@ -224,7 +224,9 @@ public final class TrafficReader {
         boolean isUrl = URL_FIELDS.contains(name) || name.contains("uri");
         if (caches != null && !isUrl && fields.key() == null && !name.equals("key")) {
             throw new IllegalArgumentException("the key is " + name
-                    + ", but caches usually store URLs. If yours have one entry for each key, repeat it with --field");
+                    + ", but caches usually store URLs. To compare round robin with hashing the URL, list the servers as in"
+                    + " --nodes a,b,c. If your caches have one entry for each " + name + ", add --field '" + name
+                    + "'");
         }
         return KeyReader.of(log, fields, name, request -> {
             String key = ofColumn.apply(expression.evaluate(logged));

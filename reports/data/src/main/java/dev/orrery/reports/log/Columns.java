@@ -165,8 +165,12 @@ final class Columns {
         return switch (LogField.plain(name)) {
             // A number or a flag under "result" is the value that the operation returned.
             case "result", "type" ->
-                values(name).allMatch(word -> Outcomes.ofWord(word) != null && !word.matches("(?i)true|false"));
-            case "code", "state" -> values(name).allMatch(word -> Outcomes.ofStatus(word, true) != null);
+                values(name).findAny().isPresent()
+                        && values(name)
+                                .allMatch(word -> Outcomes.ofWord(word) != null && !word.matches("(?i)true|false"));
+            case "code", "state" ->
+                values(name).findAny().isPresent()
+                        && values(name).allMatch(word -> Outcomes.ofStatus(word, true) != null);
             default -> true;
         };
     }

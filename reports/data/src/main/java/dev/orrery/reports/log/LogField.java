@@ -52,6 +52,9 @@ public enum LogField {
     private static final String FAILURE_NAMES =
             String.join(" ", "", OUTCOME.names, GRPC.names, SUCCESS.names, ERROR.names);
 
+    /** The two signs for micro as bytes of UTF-8, and a byte that was not UTF-8, which must not turn microseconds into seconds. */
+    private static final Pattern MICRO = Pattern.compile("\u00c2\u00b5|\u00ce\u00bc|\uFFFD(?=s)");
+
     private final String names;
 
     LogField(String names) {
@@ -116,7 +119,12 @@ public enum LogField {
     /** Returns a name without case and punctuation. */
     static String plain(String name) {
         StringBuilder plain = new StringBuilder();
-        name.toLowerCase(Locale.ROOT).chars().filter(Character::isLetterOrDigit).forEach(c -> plain.append((char) c));
+        MICRO.matcher(name)
+                .replaceAll("u")
+                .toLowerCase(Locale.ROOT)
+                .chars()
+                .filter(Character::isLetterOrDigit)
+                .forEach(c -> plain.append((char) c));
         return plain.toString();
     }
 

@@ -21,6 +21,9 @@ final class TableRows implements Rows {
     private final TextTable table;
     private final Delimiter delimiter;
     private final List<String> names;
+    /** Whether the first row stands in for a header, so that you can select a column such as {@code 64}. */
+    private final boolean hasNumbersAsNames;
+
     private final boolean hasDecimalCommas;
 
     /** The column with the time of day if another column has the date, as in a W3C log; otherwise -1. */
@@ -49,7 +52,12 @@ final class TableRows implements Rows {
                         || detected.firstRows().stream().limit(1).anyMatch(row -> row.size() != detected.width()));
         table = isProse ? new TextTable(sample, Delimiter.COMMA, isName) : detected;
         delimiter = table.delimiter();
-        names = table.names().isEmpty() ? defaultNames(sample.lines().get((int) table.firstLine() - 1)) : table.names();
+        List<String> defaults =
+                table.names().isEmpty() ? defaultNames(sample.lines().get((int) table.firstLine() - 1)) : List.of();
+        hasNumbersAsNames = table.names().isEmpty() && defaults.isEmpty();
+        names = hasNumbersAsNames
+                ? table.firstRows().stream().findFirst().orElse(List.of())
+                : defaults.isEmpty() ? table.names() : defaults;
         starts = new int[names.size() + 1];
         hasDecimalCommas = delimiter != Delimiter.COMMA
                 && table.firstRows().stream()
@@ -76,7 +84,7 @@ final class TableRows implements Rows {
         } else if (first.matches(" *\\d+(\\.\\d+)? ?([num]?s)? *")) {
             defaults = "latency";
         } else {
-            return table.firstRows().stream().findFirst().orElse(List.of());
+            return List.of();
         }
         return Stream.concat(Stream.of(defaults.split(" ", -1)), Stream.generate(() -> "_"))
                 .limit(table.width())
@@ -92,7 +100,9 @@ final class TableRows implements Rows {
         }
         List<String> row = table.row(text, rest);
         cells = row;
-        return row == null ? Line.HEADER : row.size() == names.size() ? Line.ROW : Line.UNREADABLE;
+        return row == null || (hasNumbersAsNames && row.equals(names))
+                ? Line.HEADER
+                : row.size() == names.size() ? Line.ROW : Line.UNREADABLE;
     }
 
     /** Returns whether a line starts with a value, and each separator in it ends a cell. */

@@ -4,11 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.orrery.sim.request.Request.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +62,29 @@ final class TableRowsTest {
         }
         assertEquals(List.of(7_000_000L, 9_000_000L), durations);
         assertFalse(log.has(LogField.START));
+    }
+
+    @Test
+    void headerOfNumbersIsNotARequest() throws IOException {
+        RequestReader log = RequestReader.open(
+                new ByteArrayInputStream("run,64,128\n1,7,8\n".getBytes(UTF_8)),
+                LogOptions.DETECT.withFormat("duration=64:ms"));
+        assertEquals(7_000_000, Objects.requireNonNull(log.next()).duration());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "ISO-8859-1"})
+    void microsecondsAreNotSeconds(String charset) throws IOException {
+        RequestReader log = RequestReader.open(
+                new ByteArrayInputStream("run,latency (µs)\n1,7\n".getBytes(charset)), LogOptions.DETECT);
+        assertEquals(7_000, Objects.requireNonNull(log.next()).duration());
+    }
+
+    @Test
+    void emptyColumnIsNotAnOutcome() throws IOException {
+        assertEquals(
+                Outcome.OK,
+                Objects.requireNonNull(open("result,latency_ms\n,7\n").next()).outcome());
     }
 
     private static List<String> requests(String table) throws IOException {
