@@ -33,20 +33,24 @@ public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
         return lines;
     }
 
+    private static boolean fits(String line) {
+        return TextLayout.fit(line, RunSummary.WIDTH).size() == 1;
+    }
+
     /** Returns the table of variants, and the variant to choose. */
     public List<String> results() {
         Table table = comparison.table();
         List<String> rows = TextLayout.table(table.columns(), table.rows(), 2);
         List<String> results = comparison.resultColumn(this::styled);
         List<String> lines = new ArrayList<>();
-        lines.add(rows.get(0) + "  (" + table.title().toLowerCase(Locale.ROOT) + ")");
+        String title = TextLayout.INDENT + "(" + table.title().toLowerCase(Locale.ROOT) + ")";
+        lines.addAll(fits(rows.get(0) + title) ? List.of(rows.get(0) + title) : List.of(title, rows.get(0)));
         for (int row = 1; row < rows.size(); row++) {
-            String result = results.get(row - 1);
-            boolean fits = TextLayout.fit(rows.get(row) + "  " + result, RunSummary.WIDTH)
-                            .size()
-                    == 1;
-            lines.add(rows.get(row) + "  "
-                    + (fits ? result : result.replaceFirst(": ", ":\n" + TextLayout.INDENT.repeat(3))));
+            String line = rows.get(row) + "  " + results.get(row - 1);
+            lines.addAll(
+                    fits(line)
+                            ? List.of(line)
+                            : List.of(rows.get(row), TextLayout.INDENT.repeat(3) + results.get(row - 1)));
         }
         comparison.notes().forEach(note -> lines.add(TextLayout.field("note", note)));
         lines.addAll(symbols.warnings(comparison.warnings()));

@@ -82,6 +82,11 @@ final class ProfileMerge {
         }
         Mapping system = scenario.find(SYSTEM) instanceof Mapping own ? own : null;
         Mapping part = (Mapping) at(named, found);
+        if (scenario.find("warm-up") == null
+                && part.find("warm-up") instanceof Scalar warmUp
+                && isTooLong("warm-up", warmUp, scenario)) {
+            note(scenario, named, "sets a warm-up of " + warmUp.text() + ", but the run is too short for it");
+        }
         List<String> places = part.texts("workload", ZONES);
         if (!places.isEmpty() && system != null) {
 
