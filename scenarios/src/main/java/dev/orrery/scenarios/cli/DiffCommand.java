@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.DifferenceSummary;
+import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.diff.DifferenceJson;
 import dev.orrery.scenarios.diff.RunDifference;
 import dev.orrery.scenarios.rerun.RunPair;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "Compares two runs, and shows where they diverge.",
             "",
             "Events are matched by node, name and number, and messages by link, kind and number, not by position. A"
-                    + " run without a stored trace is replayed with this version. To compare two versions, record"
+                    + " run without a stored trace is replayed into a temporary file. To compare two versions, record"
                     + " traces with `orrery run --trace`."
         },
         exitCodeList = {" 0:no difference", " 1:the runs differ", " 2:the run does not exist or cannot be read"},
@@ -47,8 +48,11 @@ final class DiffCommand extends Subcommand {
     @Override
     int execute() {
         RunPair runs = new RunPair();
-        RunDifference difference = runs.compare(first, second);
         CommandOutput output = outputOptions.of(json);
+        RunDifference difference;
+        try (ProgressDisplay display = output.progress()) {
+            difference = runs.compare(first, second, display.ofBar("rerunning"));
+        }
         DifferenceSummary summary = new DifferenceSummary(difference, runs.notes());
         output.print(
                 json

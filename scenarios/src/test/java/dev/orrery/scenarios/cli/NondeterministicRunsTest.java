@@ -81,7 +81,8 @@ final class NondeterministicRunsTest {
         Outcome diff = orrery("diff", run, run);
 
         assertTrue(
-                diff.out().contains("a has no trace, so its events come from a rerun with this version\n"), diff::out);
+                diff.out().contains("a has no whole trace, so its events come from a rerun with this version\n"),
+                diff::out);
         assertFalse(diff.out().contains("differs from the stored run"), diff::out);
     }
 

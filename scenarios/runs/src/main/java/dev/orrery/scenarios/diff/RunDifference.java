@@ -27,11 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param latency the operations with different latencies
  */
 public record RunDifference(
-        int same,
+        long same,
         int later,
         int changed,
         int onlyFirst,
         int onlySecond,
+
         @Nullable EventDifference first,
         @Nullable EventDifference firstMessage,
         Map<String, EventDifference> byNode,
@@ -86,16 +87,10 @@ public record RunDifference(
     }
 
     /** Compares two runs. */
-    public static RunDifference between(ComparedRun one, ComparedRun other) {
-        Map<String, ComparedEvent> second = byIdentity(other.events());
-        Map<String, ComparedEvent> first = byIdentity(one.events());
-        Tally tally = new Tally();
-        first.values().forEach(event -> tally.add(event, second.get(event.identity())));
-        second.values().stream()
-                .filter(event -> !first.containsKey(event.identity()))
-                .forEach(event -> tally.add(null, event));
+    public static RunDifference between(ComparedRun one, ComparedRun other, ComparedTraces traces) {
+        Tally tally = tally(traces.first(), traces.second());
         return new RunDifference(
-                tally.same,
+                traces.same() + tally.same,
                 tally.later,
                 tally.changed,
                 tally.onlyFirst,
@@ -106,6 +101,14 @@ public record RunDifference(
                 pairs(one, other, ComparedRun::checks),
                 pairs(one, other, ComparedRun::faults),
                 pairs(one, other, ComparedRun::latency));
+    }
+
+    static Tally tally(List<ComparedEvent> one, List<ComparedEvent> other) {
+        Map<String, ComparedEvent> second = byIdentity(other);
+        Tally tally = new Tally();
+        byIdentity(one).values().forEach(event -> tally.add(event, second.remove(event.identity())));
+        second.values().forEach(event -> tally.add(null, event));
+        return tally;
     }
 
     private static Map<String, ComparedEvent> byIdentity(List<ComparedEvent> events) {
@@ -131,7 +134,7 @@ public record RunDifference(
     }
 
     /** Counts compared events, and keeps the earliest differences. */
-    private static final class Tally {
+    static final class Tally {
         int same;
         int later;
         int changed;

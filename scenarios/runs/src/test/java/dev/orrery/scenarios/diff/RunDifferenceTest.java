@@ -12,6 +12,14 @@ import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.observe.Recording;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -25,13 +33,31 @@ final class RunDifferenceTest {
             workload: {name: register, clients: 2, rate: 100/s, mix: {read: 1}}
             """;
 
-    private static ComparedRun run(String text, long seed) {
-        return ComparedRun.of(Runs.run(
-                Brittle.read(text), new Seed(seed), RunOptions.DEFAULT.recording(new Recording.Last(100_000))));
+    private static RunDifference between(String text, String other) {
+        return between(text, 7, other, 7);
     }
 
-    private static RunDifference between(String text, String other) {
-        return RunDifference.between(run(text, 7), run(other, 7));
+    private static RunDifference between(String text, long seed, String other, long otherSeed) {
+        ByteArrayOutputStream a = new ByteArrayOutputStream();
+        ByteArrayOutputStream b = new ByteArrayOutputStream();
+        try {
+            return RunDifference.between(
+                    run(text, seed, a),
+                    run(other, otherSeed, b),
+                    ComparedTraces.of(lines(a), lines(b), new ArrayList<>()));
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private static ComparedRun run(String text, long seed, OutputStream trace) {
+        RunOptions options = RunOptions.DEFAULT.recording(new Recording.Stream(trace, false, false));
+        return ComparedRun.of(
+                Runs.run(Brittle.read(text), new Seed(seed), options).result());
+    }
+
+    private static BufferedReader lines(ByteArrayOutputStream trace) {
+        return new BufferedReader(new StringReader(trace.toString(StandardCharsets.UTF_8)));
     }
 
     @Test
@@ -44,7 +70,7 @@ final class RunDifferenceTest {
 
     @Test
     void runsWithDifferentSeedsDifferInTimes() {
-        RunDifference seeds = RunDifference.between(run(PLAIN, 7), run(PLAIN, 8));
+        RunDifference seeds = between(PLAIN, 7, PLAIN, 8);
         assertTrue(seeds.later() > 0);
         EventDifference first = Objects.requireNonNull(seeds.first());
         assertNotNull(first.first());
