@@ -5,6 +5,7 @@ import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class TraceLog {
     private final List<NodeId> nodes;
     private List<NodeId> copiedNodes = List.of();
     private @Nullable Consumer<TraceLog> listener;
+
+    /** Receives the id of each new event. */
+    LongConsumer follower = id -> {};
 
     /** The arrays of the newest chunk. */
     private long[] numbers = {};
@@ -104,7 +108,8 @@ final class TraceLog {
         numbers[at + 3] = number;
         steps[used] = currentStep.getAsLong();
         objects[used++] = object;
-        return next++;
+        follower.accept(next++);
+        return next - 1;
     }
 
     private void open() {

@@ -98,11 +98,13 @@ public record CaseReplay(
         } else if (Codec.hexadecimal(run.result().extent().digest()).equals(saved.digest())) {
             return new CaseReplay(Outcome.STILL_FAILS, "", null);
         }
+        // The saved events may be among those that a long run has discarded.
+        List<String> comparable = run.trace().leftOut() == 0 ? saved.story() : List.of();
         return new CaseReplay(
                 Outcome.STILL_FAILS_WITH_OTHER_EVENTS,
                 saved.isMoved()
                         ? "the case was saved in another directory, and programs that depend on their path run differently"
-                        : Story.difference(saved.story(), Story.of(run.trace())).orElse(""),
+                        : Story.difference(comparable, Story.of(run.trace())).orElse(""),
                 null);
     }
 

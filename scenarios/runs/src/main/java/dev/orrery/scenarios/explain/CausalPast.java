@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
  * @param landmarks all faults, those crashes, restarts and changes of role that may have had an influence, and the last messages from the nodes
  *     that a violation names; only the last {@value #MAX_LANDMARKS}
  * @param leftOut the number of earlier landmarks that are omitted
+ * @param from the virtual time in nanoseconds before which no events were kept; 0 if all were
  */
 public record CausalPast(
         int influences,
@@ -33,7 +34,8 @@ public record CausalPast(
         Map<String, Integer> messages,
         List<Event> chain,
         List<Event> landmarks,
-        int leftOut) {
+        int leftOut,
+        long from) {
     /** The maximum number of landmarks. */
     static final int MAX_LANDMARKS = 24;
 
@@ -101,7 +103,8 @@ public record CausalPast(
                 messages,
                 chain(trace, apex, found),
                 landmarks.subList(leftOut, landmarks.size()),
-                leftOut);
+                leftOut,
+                trace.from());
     }
 
     /**
@@ -110,7 +113,7 @@ public record CausalPast(
      */
     private static Set<Long> messagesOfNamed(Trace trace, long apex) {
         Map<String, Long> last = new TreeMap<>();
-        if (trace.kind(apex) == TraceKind.VIOLATION && trace.cause(apex) != 0) {
+        if (trace.kind(apex) == TraceKind.VIOLATION && trace.cause(apex) >= trace.first()) {
             String node = trace.node(trace.cause(apex));
             String violation = trace.words(apex);
             for (long event = trace.first(); event < apex; event++) {

@@ -5,6 +5,7 @@ import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.Threshold.Part;
+import dev.orrery.scenarios.explain.SlowOperations.Choice;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
@@ -23,6 +24,7 @@ import dev.orrery.sim.Progress;
 import dev.orrery.sim.fault.Trigger.Comparison;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.trace.Trace;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -68,12 +70,18 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
 
     /** Explains a run: its failure, otherwise its worst outage, otherwise its refused operations; returns empty if there is none. */
     public Optional<Explanation> explain(Subject subject, Seed seed) {
-        return explain(subject, seed, /* keepGoing= */ false);
+        return explain(subject, seed, /* keepGoing= */ false, Progress.NONE);
     }
 
-    /** Explains a run that may have continued after its violation, and may thus also have missed thresholds. */
-    public Optional<Explanation> explain(Subject subject, Seed seed, boolean keepGoing) {
-        FinishedRun run = Timeline.record(subject, seed, RunOptions.DEFAULT);
+    /**
+     * Explains a run that may have continued after its violation, and may thus also have missed thresholds.
+     *
+     * @param ofRun receives the virtual time of the reruns without which there is no explanation
+     * @throws java.util.concurrent.CancellationException if it cancels such a rerun
+     */
+    public Optional<Explanation> explain(Subject subject, Seed seed, boolean keepGoing, Progress ofRun) {
+        ExplainedRun recorded = ExplainedRun.of(subject, seed, ofRun);
+        FinishedRun run = recorded.run();
         RunResult result = run.result();
         Optional<Signature> signature = Signature.of(result);
         Optional<CheckVerdict> failed = signature.flatMap(failure -> result.checks().stream()
@@ -81,16 +89,18 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 .findFirst());
         if (failed.isPresent()) {
             FinishedRun whole = keepGoing && !subject.scenario().thresholds().isEmpty()
-                    ? NodeOutput.muted(() -> Runs.run(subject, seed, RunOptions.DEFAULT.keepGoing(true)))
+                    ? NodeOutput.muted(() -> Runs.run(
+                            subject, seed, RunOptions.DEFAULT.keepGoing(true).progress(ofRun)))
                     : run;
-            return Optional.of(violation(subject, run, whole, signature.get(), failed.get()));
+            ExplainedRun.requireNotCancelled(ofRun);
+            return Optional.of(violation(recorded, whole, signature.get(), failed.get()));
         } else if (signature.isPresent()) {
-
-            return Optional.of(missedThresholds(run, signature.get(), missed(subject, result)));
+            return Optional.of(missedThresholds(recorded, signature.get(), missed(subject, result)));
         }
         return halfOfTheWorst(result, run.origin())
-                .map(limit -> missedThresholds(run, new Signature(limit.metric().name(), ""), List.of(limit)))
-                .or(() -> refusals(run, subject.scenario().system().hooks().errors()));
+                .map(limit ->
+                        missedThresholds(recorded, new Signature(limit.metric().name(), ""), List.of(limit)))
+                .or(() -> refusals(recorded, subject.scenario().system().hooks().errors()));
     }
 
     private static List<Threshold> missed(Subject subject, RunResult result) {
@@ -103,18 +113,25 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
     }
 
     /** Explains the operations that the system refused in a run without a failure or an outage. */
-    private static Optional<Explanation> refusals(FinishedRun run, Map<String, String> errors) {
+    private static Optional<Explanation> refusals(ExplainedRun recorded, Map<String, String> errors) {
+        FinishedRun run = recorded.run();
         Refusals refusals = new Refusals(run, errors);
         List<Operation> refused = refusals.operations();
         return refused.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Explanation.ofWaiting(
-                        Refusals.NAME, refusals.describe(), run, SlowOperations.of(refused, run)));
+                        Refusals.NAME, refusals.describe(), run, SlowOperations.of(Choice.of(refused, run), recorded)));
     }
 
-    private Explanation violation(
-            Subject subject, FinishedRun run, FinishedRun whole, Signature signature, CheckVerdict verdict) {
+    private Explanation violation(ExplainedRun recorded, FinishedRun whole, Signature signature, CheckVerdict verdict) {
+        Subject subject = recorded.subject();
+        FinishedRun run = recorded.run();
         RunResult result = run.result();
+        long step = Objects.requireNonNullElse(verdict.step(), result.extent().events());
+        // A check of the history may find a violation long after it.
+        long end = result.extent().virtualNanos();
+        long at = Objects.requireNonNullElse(verdict.at(), end);
+        Trace trace = at == end ? run.trace() : recorded.readUntil(at, (events, event) -> {});
         RunVariations variations =
                 new RunVariations(signature.check(), result.source().seed(), progress);
         boolean hasProgramFailed = LogExcerpt.explains(result);
@@ -139,14 +156,13 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 depth == Depth.FACTS || subject.scenario().system().isExternal()
                         ? null
                         : variations.within("suspect lines", () -> SuspectLines.of(run, variations));
-        Timeline timeline = Timeline.of(run.trace(), executed, result, signature.check(), suspects);
-        long step = Objects.requireNonNullElse(verdict.step(), result.extent().events());
+        Timeline timeline = Timeline.of(trace, executed, result, signature.check(), suspects);
         return new Explanation(
                 signature,
                 whole.result(),
                 verdict,
                 Explanation.meaning(subject.scenario(), signature),
-                CausalPast.ofViolation(run.trace(), verdict.operations()),
+                CausalPast.ofViolation(trace, verdict.operations()),
                 null,
                 measured == null ? ablation : measured,
                 hasProgramFailed || depth == Depth.FACTS ? null : probability(executed, step, timeline, variations),
@@ -164,12 +180,14 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
     }
 
     /** Explains missed thresholds by their values without each fault, and the first threshold by the requests that waited. */
-    private Explanation missedThresholds(FinishedRun run, Signature signature, List<Threshold> limits) {
+    private Explanation missedThresholds(ExplainedRun recorded, Signature signature, List<Threshold> limits) {
+        FinishedRun run = recorded.run();
         RunResult result = run.result();
         List<Threshold> missed =
                 limits.stream().map(limit -> duringTheOutage(limit, run)).toList();
         RunVariations variations = new RunVariations(
                 missed.get(0).metric().label(), result.source().seed(), progress);
+        Focus none = new Focus(List.of(), "", List.of());
         int faults = result.plan().steps().size();
         boolean quick =
                 faults < 2 || faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
@@ -182,13 +200,18 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 null,
                 "",
                 CausalPast.ofViolation(run.trace(), List.of()),
-                ThresholdEvidence.of(missed.get(0), run, ablation),
+                SlowOperations.of(ThresholdEvidence.of(missed.get(0), run, ablation), recorded),
                 ablation,
                 depth == Depth.THRESHOLD_ESTIMATES
                         ? probability(
                                 withThresholds(run.executedScenario(), missed),
                                 result.extent().events(),
-                                new Timeline(run.trace().steps(), List.of(), null, new Focus(List.of(), "", List.of())),
+                                new Timeline(
+                                        run.trace().steps(),
+                                        List.of(),
+                                        null,
+                                        none,
+                                        run.trace().from()),
                                 variations)
                         : null,
                 variations.runs() + 1,

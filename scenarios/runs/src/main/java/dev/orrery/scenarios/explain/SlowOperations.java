@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,159 +70,164 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
      */
     public record Request(long at, String server, String result) {}
 
-    /** Returns the operations that waited the longest in an outage. */
-    static SlowOperations during(Outage outage, FinishedRun run) {
-        List<Operation> operations =
-                outage.operations().stream().map(run.history()::get).toList();
-        long from = operations.stream().mapToLong(Operation::intendedAt).reduce(outage.from(), Math::min);
-        return new Finder(run).describe(outage, operations, from, outage.to());
+    /** The operations to describe, and the period in virtual nanoseconds whose events are listed. */
+    record Choice(@Nullable Outage outage, List<Operation> operations, long from, long to) {
+
+        /** Chooses the operations that waited the longest in an outage. */
+        static Choice during(Outage outage, FinishedRun run) {
+            List<Operation> operations =
+                    outage.operations().stream().map(run.history()::get).toList();
+            long from = operations.stream().mapToLong(Operation::intendedAt).reduce(outage.from(), Math::min);
+            return new Choice(outage, operations, from, outage.to());
+        }
+
+        /** Chooses the slowest operations of a run that match a condition. */
+        static Choice ofAll(FinishedRun run, Predicate<Operation> condition) {
+            List<Operation> slowest =
+                    slowest(run.history().operations().stream().filter(condition), run);
+            long from = slowest.stream().mapToLong(Operation::intendedAt).min().orElse(0);
+            return new Choice(null, slowest, from, lastEnd(slowest, run));
+        }
+
+        /** Chooses the slowest of some operations, with all events until the last of them. */
+        static Choice of(List<Operation> operations, FinishedRun run) {
+            return new Choice(null, slowest(operations.stream(), run), 0, lastEnd(operations, run));
+        }
     }
 
-    /** Returns the slowest operations of a run that match a condition. */
-    static SlowOperations ofAll(FinishedRun run, Predicate<Operation> condition) {
-        Finder finder = new Finder(run);
-        List<Operation> slowest =
-                finder.slowest(run.history().operations().stream().filter(condition));
-        return finder.describe(
-                null,
-                slowest,
-                slowest.stream().mapToLong(Operation::intendedAt).min().orElse(0),
-                slowest.stream().mapToLong(finder::end).max().orElse(0));
+    /** Describes the chosen operations, for which it reads the run's events until their end. */
+    static SlowOperations of(Choice choice, ExplainedRun recorded) {
+        FinishedRun run = recorded.run();
+        List<String> active = run.result().plan().effective().stream()
+                .filter(fault -> fault.at() <= choice.from()
+                        && Objects.requireNonNullElse(fault.until(), Long.MAX_VALUE) > choice.from())
+                .map(fault -> fault.id())
+                .toList();
+        List<Wait> waits = choice.operations().stream()
+                .map(operation -> new Wait(operation, end(operation, run)))
+                .toList();
+        List<Event> events = new ArrayList<>();
+        long until = Math.max(choice.to(), lastEnd(choice.operations(), run));
+        recorded.readUntil(until, (trace, event) -> {
+            waits.forEach(wait -> wait.read(trace, event));
+            long time = trace.time(event);
+            if (time < choice.from()
+                    ? trace.startsFault(event, active)
+                    : time <= choice.to() && isOfInterest(trace, event)) {
+                events.add(CausalPast.event(trace, event));
+            }
+        });
+        return new SlowOperations(
+                choice.outage(),
+                waits.stream().map(Wait::describe).toList(),
+                events.subList(Math.max(0, events.size() - MAX_EVENTS), events.size()));
     }
 
-    /** Returns some operations, those that took the longest first, with all events until the last of them. */
-    static SlowOperations of(List<Operation> operations, FinishedRun run) {
-        Finder finder = new Finder(run);
-        long end = operations.stream().mapToLong(finder::end).max().orElse(0);
-        return finder.describe(null, finder.slowest(operations.stream()), 0, end);
+    private static List<Operation> slowest(Stream<Operation> operations, FinishedRun run) {
+        return operations
+                .sorted(Comparator.comparingLong(operation -> operation.intendedAt() - end(operation, run)))
+                .limit(MAX_OPERATIONS)
+                .toList();
     }
 
-    private static final class Finder {
-        private final FinishedRun run;
-        private final Trace trace;
+    private static long lastEnd(List<Operation> operations, FinishedRun run) {
+        return operations.stream()
+                .mapToLong(operation -> end(operation, run))
+                .max()
+                .orElse(0);
+    }
 
-        Finder(FinishedRun run) {
-            this.run = run;
-            this.trace = run.trace();
+    private static long end(Operation operation, FinishedRun run) {
+        return operation.outcome() == Outcome.OPEN ? run.result().extent().virtualNanos() : operation.completedAt();
+    }
+
+    /** The messages that a client sent to servers while its operation was open, with their results. */
+    private static final class Wait {
+        private final Operation operation;
+        private final long end;
+        private final Map<Long, Request> sent = new TreeMap<>();
+        private final Map<String, Long> unanswered = new TreeMap<>();
+        private boolean isOver;
+
+        Wait(Operation operation, long end) {
+            this.operation = operation;
+            this.end = end;
         }
 
-        SlowOperations describe(@Nullable Outage outage, List<Operation> operations, long from, long to) {
-            return new SlowOperations(
-                    outage, operations.stream().map(this::waiting).toList(), events(from, to, activeAt(from)));
+        void read(Trace trace, long event) {
+            if (isOver || trace.time(event) < operation.invokedAt()) {
+                return;
+            }
+            boolean isClient = trace.node(event).equals(operation.client());
+            if (trace.time(event) > end
+                    || (trace.operation(event) == operation.index() && trace.kind(event) != TraceKind.INVOKE)) {
+                isOver = true;
+            } else if (trace.kind(event) == TraceKind.SEND && isClient) {
+                sent.put(
+                        event,
+                        new Request(
+                                trace.time(event), trace.peer(event), "no response while the client waited for it"));
+                unanswered.put(trace.peer(event), event);
+            } else if (trace.kind(event) == TraceKind.DROP && sent.containsKey(trace.message(event))) {
+                String words = trace.words(event);
+                setResult(trace.message(event), at -> "lost: " + words.substring(words.lastIndexOf(": ") + 2));
+            } else if (trace.kind(event) == TraceKind.RECV && isClient) {
+                // A server that batches its work can respond without a chain of causes from the request.
+                Long request = requestOf(trace, event)
+                        .filter(cause -> sent.containsKey(cause) || operation.outcome() != Outcome.OK)
+                        .orElse(unanswered.get(trace.peer(event)));
+                if (request != null) {
+                    unanswered.remove(trace.peer(event), request);
+                    setResult(request, at -> answer(trace, at, event));
+                }
+            }
         }
 
-        List<Operation> slowest(Stream<Operation> operations) {
-            return operations
-                    .sorted(Comparator.comparingLong(this::nanos).reversed())
-                    .limit(MAX_OPERATIONS)
-                    .toList();
+        /** Sets the result of a request of this operation, given the time at which it was sent. */
+        private void setResult(long request, LongFunction<String> result) {
+            sent.computeIfPresent(request, (event, old) -> new Request(old.at(), old.server(), result.apply(old.at())));
         }
 
-        private List<String> activeAt(long time) {
-            return run.result().plan().effective().stream()
-                    .filter(fault ->
-                            fault.at() <= time && Objects.requireNonNullElse(fault.until(), Long.MAX_VALUE) > time)
-                    .map(fault -> fault.id())
-                    .toList();
-        }
-
-        private long end(Operation operation) {
-            return operation.outcome() == Outcome.OPEN ? run.result().extent().virtualNanos() : operation.completedAt();
-        }
-
-        private long nanos(Operation operation) {
-            return end(operation) - operation.intendedAt();
-        }
-
-        private Waiting waiting(Operation operation) {
-            List<Request> requests = new ArrayList<>(requests(operation));
+        Waiting describe() {
+            List<Request> requests = new ArrayList<>(sent.values());
             int leftOut = Math.max(0, requests.size() - MAX_REQUESTS);
             if (leftOut > 0) {
                 requests.subList(MAX_REQUESTS - 1, requests.size() - 1).clear();
             }
-            return new Waiting(operation, nanos(operation), requests, leftOut);
+            return new Waiting(operation, end - operation.intendedAt(), requests, leftOut);
         }
+    }
 
-        /** Returns the messages that a client sent to servers while its operation was open, with their results. */
-        private List<Request> requests(Operation operation) {
-            List<Long> sent = new ArrayList<>();
-            Map<Long, String> results = new TreeMap<>();
-            Map<String, Long> unanswered = new TreeMap<>();
-            for (long event = trace.first(); event <= trace.last() && trace.time(event) <= end(operation); event++) {
-                if (trace.time(event) < operation.invokedAt()) {
-                    continue;
-                }
-                boolean isClient = trace.node(event).equals(operation.client());
-                if (trace.operation(event) == operation.index() && trace.kind(event) != TraceKind.INVOKE) {
-                    break;
-                }
-                if (trace.kind(event) == TraceKind.SEND && isClient) {
-                    sent.add(event);
-                    unanswered.put(trace.peer(event), event);
-                } else if (trace.kind(event) == TraceKind.DROP && sent.contains(trace.message(event))) {
-                    String words = trace.words(event);
-                    results.put(trace.message(event), "lost: " + words.substring(words.lastIndexOf(": ") + 2));
-                } else if (trace.kind(event) == TraceKind.RECV && isClient) {
-                    // A server that batches its work can respond without a chain of causes from the request.
-                    Long request = requestOf(event)
-                            .filter(cause -> sent.contains(cause) || operation.outcome() != Outcome.OK)
-                            .orElse(unanswered.get(trace.peer(event)));
-                    if (request != null) {
-                        unanswered.remove(trace.peer(event), request);
-                        results.put(request, answer(request, event));
-                    }
-                }
+    /** Returns the request to the same server that caused a response. It may belong to an operation that the client has given up. */
+    private static Optional<Long> requestOf(Trace trace, long response) {
+        return Stream.iterate(response, cause -> cause >= Math.max(1, trace.first()), trace::cause)
+                .filter(cause ->
+                        trace.kind(cause) == TraceKind.SEND && trace.node(cause).equals(trace.node(response)))
+                .findFirst()
+                .filter(request -> trace.peer(request).equals(trace.peer(response)));
+    }
+
+    /** Returns a received message as it is described in the trace, without empty fields: {@code ClientReply {"status":"OK"}}. */
+    private static String answer(Trace trace, long sentAt, long event) {
+        String words = trace.words(event);
+        String received = " receives ";
+        int begin = words.indexOf(received) + received.length();
+        return "response after " + Durations.brief(trace.time(event) - sentAt) + ": "
+                + EMPTY_FIELD
+                        .matcher(words.substring(begin, words.lastIndexOf(" from ")))
+                        .replaceAll("");
+    }
+
+    /** Returns whether an event is a fault, a crash, a restart, an election or the decision of a proxy. */
+    private static boolean isOfInterest(Trace trace, long event) {
+        return switch (trace.kind(event)) {
+            case FAULT, HEAL, CRASH, RESTART -> true;
+            case STATE -> {
+                String words = trace.words(event);
+                yield trace.isRole(event) && RoleRank.of(words.substring(words.lastIndexOf(' ') + 1)) == RoleRank.FIRST;
             }
-            return sent.stream()
-                    .map(event -> new Request(
-                            trace.time(event),
-                            trace.peer(event),
-                            results.getOrDefault(event, "no response while the client waited for it")))
-                    .toList();
-        }
-
-        /** Returns the request to the same server that caused a response. It may belong to an operation that the client has given up. */
-        private Optional<Long> requestOf(long response) {
-            return Stream.iterate(response, cause -> cause >= Math.max(1, trace.first()), trace::cause)
-                    .filter(cause -> trace.kind(cause) == TraceKind.SEND
-                            && trace.node(cause).equals(trace.node(response)))
-                    .findFirst()
-                    .filter(request -> trace.peer(request).equals(trace.peer(response)));
-        }
-
-        /** Returns a received message as it is described in the trace, without empty fields: {@code ClientReply {"status":"OK"}}. */
-        private String answer(long request, long event) {
-            String words = trace.words(event);
-            String received = " receives ";
-            int begin = words.indexOf(received) + received.length();
-            return "response after " + Durations.brief(trace.time(event) - trace.time(request)) + ": "
-                    + EMPTY_FIELD
-                            .matcher(words.substring(begin, words.lastIndexOf(" from ")))
-                            .replaceAll("");
-        }
-
-        /** Returns the faults, crashes and restarts in a period, the elections, the decisions of proxies, and the faults that had begun before. */
-        private List<Event> events(long from, long to, List<String> active) {
-            List<Event> events = new ArrayList<>();
-            for (long event = trace.first(); event <= trace.last() && trace.time(event) <= to; event++) {
-                if (trace.time(event) >= from ? isOfInterest(event) : trace.startsFault(event, active)) {
-                    events.add(CausalPast.event(trace, event));
-                }
-            }
-            return events.size() <= MAX_EVENTS ? events : events.subList(events.size() - MAX_EVENTS, events.size());
-        }
-
-        private boolean isOfInterest(long event) {
-            return switch (trace.kind(event)) {
-                case FAULT, HEAL, CRASH, RESTART -> true;
-                case STATE -> {
-                    String words = trace.words(event);
-                    yield trace.isRole(event)
-                            && RoleRank.of(words.substring(words.lastIndexOf(' ') + 1)) == RoleRank.FIRST;
-                }
-                case NOTE -> EXCLUSION.matcher(trace.words(event)).find();
-                default -> false;
-            };
-        }
+            case NOTE -> EXCLUSION.matcher(trace.words(event)).find();
+            default -> false;
+        };
     }
 }

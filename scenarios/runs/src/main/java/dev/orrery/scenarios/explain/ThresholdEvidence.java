@@ -27,7 +27,7 @@ final class ThresholdEvidence {
     private ThresholdEvidence() {}
 
     /** Returns the waits that explain a missed threshold, in the zone and the period that it covers. */
-    static SlowOperations of(Threshold missed, FinishedRun run, @Nullable Ablation ablation) {
+    static SlowOperations.Choice of(Threshold missed, FinishedRun run, @Nullable Ablation ablation) {
         MetricValues metrics = run.measured().metrics();
         Metric limited = missed.metric();
         String zone = run.result().thresholds().stream()
@@ -68,8 +68,8 @@ final class ThresholdEvidence {
             cause = mainCause(outages, requests);
         }
         return cause.filter(outage -> limited.f().equals(Threshold.ALL_OPERATIONS))
-                .map(outage -> SlowOperations.during(outage, run))
-                .orElseGet(() -> SlowOperations.ofAll(
+                .map(outage -> SlowOperations.Choice.during(outage, run))
+                .orElseGet(() -> SlowOperations.Choice.ofAll(
                         run, operation -> requests.stream().anyMatch(request -> request.index() == operation.index())));
     }
 

@@ -6,15 +6,9 @@ import dev.orrery.scenarios.coverage.ClassFile;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.FinishedRun;
-import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
-import dev.orrery.scenarios.run.observe.FieldState;
-import dev.orrery.scenarios.run.observe.NodeOutput;
-import dev.orrery.scenarios.run.observe.Recording;
 import dev.orrery.scenarios.run.observe.RunOptions;
-import dev.orrery.sim.Observer;
 import dev.orrery.sim.Progress;
-import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
@@ -39,12 +33,14 @@ import org.jspecify.annotations.Nullable;
  * @param rows the steps that are most likely to explain it, each perhaps with its continuation
  * @param suspects the suspect lines; null if they were not looked for
  * @param focus the keys and values that the violation is about
+ * @param from the virtual time in nanoseconds before which no steps were kept; 0 if all were
  */
 public record Timeline(
         List<TraceStep> all,
         List<List<TraceStep>> rows,
         @Nullable SuspectLines suspects,
-        Focus focus) {
+        Focus focus,
+        long from) {
     private static final int KEY_STEPS = 28;
     private static final int MAX_OPERATIONS = 5;
     private static final int MAX_CONSEQUENCES = 10;
@@ -52,24 +48,9 @@ public record Timeline(
     /** The maximum width of a line in columns, which leaves room for indentation. */
     public static final int WIDTH = 106;
 
-    /** Runs a scenario, and records what a timeline needs. */
-    static FinishedRun record(Subject subject, Seed seed, RunOptions options) {
-        Observer inspector = new Observer() {
-            @Override
-            public void enters(Simulation simulation) {
-                simulation.recordSteps(FieldState.inspecting());
-                NodeOutput.trace(simulation);
-            }
-        };
-        return NodeOutput.muted(() -> Runs.run(
-                subject,
-                seed,
-                options.recording(new Recording.Last(1 << 21, true)).observer(inspector)));
-    }
-
     /** Runs a failing scenario, and returns its timeline. */
     public static Timeline of(Subject subject, Seed seed, String check, Progress progress) {
-        FinishedRun run = record(subject, seed, RunOptions.LEAN.progress(progress));
+        FinishedRun run = ExplainedRun.record(subject, seed, RunOptions.LEAN.progress(progress), (trace, event) -> {});
         return of(run.trace(), subject.scenario(), run.result(), check, null);
     }
 
@@ -88,7 +69,7 @@ public record Timeline(
                 focus,
                 step -> evidence.contains(step.number()) && !step.node().isEmpty(),
                 message);
-        return new Timeline(steps, selection.select(KEY_STEPS), suspects, focus);
+        return new Timeline(steps, selection.select(KEY_STEPS), suspects, focus, trace.from());
     }
 
     /** Returns the numbers of the steps that show the violation. */
@@ -146,23 +127,26 @@ public record Timeline(
     /** Returns the abbreviated key steps in up to {@link #WIDTH} columns, or one line for each step with every value in full. */
     public List<String> lines(boolean isComplete) {
         return isComplete
-                ? all.stream()
-                        .map(step -> margin(step) + (step.node() + " " + String.join("; ", step.phrases())).strip())
-                        .toList()
+                ? withGap(all.stream()
+                        .map(step -> margin(step) + (step.node() + " " + String.join("; ", step.phrases())).strip()))
                 : lines(WIDTH);
     }
 
     /** Returns the abbreviated key steps in up to the given number of columns. */
     public List<String> lines(int width) {
         StepText text = new StepText(this);
-        return rows.stream()
+        return withGap(rows.stream()
                 .flatMap(row ->
                         StepText.wrap(
                                 margin(row.get(0)),
                                 text.phrases(row, width - margin(row.get(0)).length()),
                                 width)
-                                .stream())
-                .toList();
+                                .stream()));
+    }
+
+    private List<String> withGap(Stream<String> steps) {
+        String gap = "(the run is too long to show its steps before " + Durations.brief(from) + ")";
+        return Stream.concat(Stream.of(gap).filter(line -> from > 0), steps).toList();
     }
 
     private String margin(TraceStep step) {

@@ -52,7 +52,8 @@ final class TimelineTest {
                 steps,
                 new KeySteps(steps, focus, step -> step.number() == steps.size(), VIOLATION).select(count),
                 null,
-                focus);
+                focus,
+                0);
     }
 
     private List<Long> selected(int count) {

@@ -61,8 +61,8 @@ public final class ExplanationSummary {
         this.width = width;
     }
 
-    /** Returns the lines for people. */
-    public List<String> lines() {
+    /** Returns the lines for people, which may suggest a command that shrinks the run. */
+    public List<String> lines(String shrinkCommand) {
         addFailure();
         SlowOperations slow = explanation.slow();
         if (slow != null) {
@@ -90,8 +90,8 @@ public final class ExplanationSummary {
                 && !result.source().scenario().endsWith("-shrunk")) {
             lines.add("");
             lines.add("This run has " + Format.count(result.extent().events())
-                    + " events. A smaller run is easier to understand: run orrery shrink, then orrery explain"
-                    + " again.");
+                    + " events. A smaller run is easier to understand:");
+            lines.add(INDENT + shrinkCommand);
         }
         if (explanation.runs() == 0) {
             lines.add("");
