@@ -110,8 +110,14 @@ public record Operation(
 
     /** Returns a copy of this operation with the given name. */
     public Operation withName(String name) {
+        return renamed(name, index);
+    }
+
+    /** Returns a copy of this operation with the given name and index. */
+    @API(status = API.Status.INTERNAL)
+    public Operation renamed(String name, int number) {
         return new Operation(
-                index,
+                number,
                 process,
                 client,
                 name,

@@ -40,7 +40,8 @@ public final class LockHistoryCheck implements HistoryCheck {
         if (lock.history().operations().isEmpty()) {
             return CheckResult.inconclusive(NAME, "the lock was never acquired, so there is nothing to check");
         }
-        CheckResult result = new LinearizabilityCheck(model, steps).check(lock.history());
+        CheckResult result =
+                new LinearizabilityCheck(model, steps).showing(lock::original).check(lock.history());
         String message = result.certificate() instanceof Explanation explanation
                 ? describe(explanation, lock, history)
                 : result.message();

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,7 @@ public final class Explainer {
      *     it have a legal order; 0 if there was no search
      * @param failed the operations that certainly took no effect: an answer may show the value of one nevertheless
      * @param decider decides subsets of the operations; may give up
+     * @param shown maps the index of an operation to the index that the sentence shows
      */
     public static <S> Explanation explain(
             Model<S> model,
@@ -50,7 +53,8 @@ public final class Explainer {
             List<Interval> conflict,
             int legalBefore,
             List<Operation> failed,
-            Decider decider) {
+            Decider decider,
+            IntUnaryOperator shown) {
         Decider bruteForceFirst = operations -> decide(model, operations, decider);
         List<Interval> suspects = conflict.isEmpty()
                 ? illegalPrefix(model, object, legalBefore, bruteForceFirst)
@@ -66,8 +70,16 @@ public final class Explainer {
                         minimal,
                         changed -> isLegalWith(changed, model, object, illegal.operation(), bruteForceFirst))
                 : List.of();
+        UnaryOperator<Operation> named = each -> each.renamed(each.f(), shown.applyAsInt(each.index()));
+        UnaryOperator<Interval> renamed =
+                old -> new Interval(named.apply(old.operation()), old.invoked(), old.returned());
         Diagnosis diagnosis = Diagnosis.of(
-                Conflict.of(model, object, minimal, failed, illegal.operation()),
+                Conflict.of(
+                        model,
+                        object.stream().map(renamed).toList(),
+                        minimal.stream().map(renamed).toList(),
+                        failed.stream().map(named).toList(),
+                        renamed.apply(illegal.operation())),
                 illegal.isReached()
                         ? model.expectedAnswer(
                                 illegal.state(), illegal.operation().operation())

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
 public final class DrainCheck implements HistoryCheck {
     private static final String DRAIN = "drain";
 
-    private final HistoryCheck check;
+    private final LinearizabilityCheck check;
 
     /** @param check decides histories without drains */
-    public DrainCheck(HistoryCheck check) {
+    public DrainCheck(LinearizabilityCheck check) {
         this.check = check;
     }
 
@@ -77,7 +77,7 @@ public final class DrainCheck implements HistoryCheck {
     }
 
     private CheckResult check(History history, Expansion expansion) {
-        CheckResult result = check.check(expansion.dequeues);
+        CheckResult result = check.showing(expansion.originals::get).check(expansion.dequeues);
         if (!(result.certificate() instanceof Explanation explanation)) {
             return new CheckResult(
                     result.name(),

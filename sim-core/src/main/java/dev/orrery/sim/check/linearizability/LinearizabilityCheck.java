@@ -31,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +73,7 @@ public final class LinearizabilityCheck implements HistoryCheck {
     private final Model<?> model;
     private final SearchBudget budget;
     private final boolean namesIgnoredAnswers;
+    private final IntUnaryOperator shown;
 
     /**
      * Creates a check with the default memory budget.
@@ -95,10 +97,12 @@ public final class LinearizabilityCheck implements HistoryCheck {
 
     /** Creates a check with one budget that all objects in the history share. */
     public LinearizabilityCheck(Model<?> model, SearchBudget budget) {
-        this(model, budget, false);
+        this(model, budget, false, IntUnaryOperator.identity());
     }
 
-    private LinearizabilityCheck(Model<?> model, SearchBudget budget, boolean namesIgnoredAnswers) {
+    private LinearizabilityCheck(
+            Model<?> model, SearchBudget budget, boolean namesIgnoredAnswers, IntUnaryOperator shown) {
+        this.shown = shown;
         this.model = model;
         this.budget = budget;
         this.namesIgnoredAnswers = namesIgnoredAnswers;
@@ -109,7 +113,12 @@ public final class LinearizabilityCheck implements HistoryCheck {
      * run, other checks may verify these numbers.
      */
     public LinearizabilityCheck namingIgnoredAnswers() {
-        return new LinearizabilityCheck(model, budget, true);
+        return new LinearizabilityCheck(model, budget, true, shown);
+    }
+
+    /** Returns a check of a derived history, whose {@link Explanation#sentence} shows the indices in the original history. */
+    public LinearizabilityCheck showing(IntUnaryOperator originalIndex) {
+        return new LinearizabilityCheck(model, budget, namesIgnoredAnswers, originalIndex);
     }
 
     @Override
@@ -273,7 +282,7 @@ public final class LinearizabilityCheck implements HistoryCheck {
         return CheckResult.inconclusive(NAME, undecidedMessage(budget, outOfSteps, givenUp));
     }
 
-    private static <S> CheckResult violation(
+    private <S> CheckResult violation(
             History history, Model<S> model, List<Interval> object, List<Interval> conflict, int legalBefore) {
         List<Interval> pieces = model instanceof TextModel ? TextPieces.of(object) : null;
         if (pieces != null) {
@@ -292,7 +301,8 @@ public final class LinearizabilityCheck implements HistoryCheck {
                 conflict,
                 legalBefore,
                 failed,
-                new SearchDecider<>(model, STEPS_TO_EXPLAIN));
+                new SearchDecider<>(model, STEPS_TO_EXPLAIN),
+                shown);
         return CheckResult.fail(NAME, ExplanationText.text(explanation, history), explanation);
     }
 

@@ -86,7 +86,14 @@ final class ExplainerTest {
         }
 
         Explanation explanation = Explainer.explain(
-                new CounterModel(), "", Interval.of(history), List.of(), 0, List.of(), operations -> Answer.UNKNOWN);
+                new CounterModel(),
+                "",
+                Interval.of(history),
+                List.of(),
+                0,
+                List.of(),
+                operations -> Answer.UNKNOWN,
+                index -> index);
 
         assertEquals(
                 "no order of these 18 operations explains all their responses: none gets past add #15 by client 15",
@@ -131,6 +138,7 @@ final class ExplainerTest {
                 List.of(),
                 0,
                 failed,
-                operations -> AllOrders.legalOrder(model, operations) == null ? Answer.ILLEGAL : Answer.LEGAL);
+                operations -> AllOrders.legalOrder(model, operations) == null ? Answer.ILLEGAL : Answer.LEGAL,
+                index -> index);
     }
 }

@@ -86,7 +86,7 @@ final class LongExplanationTest {
     }
 
     private Explanation explain(List<Interval> object) {
-        return Explainer.explain(mutex, "", object, List.of(), 0, List.of(), this::decide);
+        return Explainer.explain(mutex, "", object, List.of(), 0, List.of(), this::decide, index -> index);
     }
 
     private Answer decide(List<Interval> operations) {
