@@ -26,7 +26,7 @@ public final class ControlCharacters {
 
     private static String withoutCommands(String text) {
         String rest = text.contains("::") ? WORKFLOW_COMMAND.matcher(text).replaceAll("\\" + escape(':')) : text;
-        return rest.replace("##[", "#" + escape('#') + "[");
+        return rest.contains("##[") ? rest.replace("##[", "#" + escape('#') + "[") : rest;
     }
 
     private static String escape(String text, boolean inLines) {

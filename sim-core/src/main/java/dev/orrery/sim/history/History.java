@@ -150,7 +150,7 @@ public final class History {
     private History whole(UnaryOperator<Operation> change, LongUnaryOperator time) {
         History other = copy(operation -> true, change, time);
         other.sessionOfProcess.putAll(sessionOfProcess);
-        other.places = places.clone();
+
         other.finalReads.or(finalReads);
         other.reading = reading;
         return other;
@@ -218,6 +218,9 @@ public final class History {
                         time.applyAsLong(old.invokedAt()),
                         old.workNanos());
                 newIndices.put(old.index(), index);
+                if (placeOf(old.index()) != NOWHERE) {
+                    part.tookEffect(index, placeOf(old.index()));
+                }
             } else {
                 int index = Objects.requireNonNull(newIndices.get(old.index()));
                 part.complete(

@@ -245,7 +245,7 @@ final class EdnParser {
         if (name.isEmpty()) {
             throw error(start, "a keyword has no name");
         }
-        return keywords.computeIfAbsent(name, Keyword::new);
+        return keywords.computeIfAbsent(name, first -> new Keyword(first.intern()));
     }
 
     private String character() {

@@ -61,6 +61,7 @@ public final class HistoryAssembler {
     private final HistoryText text;
     private final RecordedProcesses processes;
     private final boolean failedComparisonsAreAnswers;
+
     private History history = new History();
 
     /** By process: its open operation. */
@@ -200,7 +201,7 @@ public final class HistoryAssembler {
         if (event.get(JepsenEvent.ZONE) instanceof String zone) {
             history.setZone(client, ControlCharacters.escape(zone));
         }
-        markFinal(event, index);
+        mark(event, index);
         if (alone) {
             openAlone.add(index);
         } else {
@@ -208,7 +209,10 @@ public final class HistoryAssembler {
         }
     }
 
-    private void markFinal(RecordedEvent event, int index) {
+    private void mark(RecordedEvent event, int index) throws UnreadableHistoryException {
+        if (event.has("place")) {
+            history.tookEffect(index, number(event, "place"));
+        }
         if (Boolean.TRUE.equals(event.get(JepsenEvent.FINAL))) {
             history.markFinal(index);
         }
@@ -259,10 +263,7 @@ public final class HistoryAssembler {
                     event.placeOf("value"),
                     "the open operation of " + who(event) + " is on key " + EdnWriter.text(operation.key()));
         }
-        markFinal(event, index);
-        if (event.has("place")) {
-            history.tookEffect(index, number(event, "place"));
-        }
+        mark(event, index);
         switch (type) {
             case "ok" -> history.ok(index, answer(event, operation), now);
             case "fail" -> {

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * its input means that the value was a different one, as in Porcupine's reader of these logs.
  */
 public final class LogReader {
+    /** The start of a line with the {@linkplain History#placeOf place} of the preceding event's operation. Other tools skip it. */
+    public static final String PLACE = "INFO  orrery - place ";
+
     private static final String LINE_NUMBER = "(?:(?:\\S+:)?\\d+:\\s*|\\s*\\d+[.)|]?\\s+)?";
 
     /** The name of the logger, which newer versions write after the hyphen. */
@@ -78,6 +81,9 @@ public final class LogReader {
             Matcher line = EVENT.matcher(text).region(start, end);
             if (line.matches()) {
                 events.add(event(line));
+            } else if (text.startsWith(PLACE, start) && !events.isEmpty()) {
+                events.get(events.size() - 1)
+                        .add("place", edn(start + PLACE.length(), end).value(), start);
             } else if (BEGUN.matcher(text).region(start, end).matches()) {
                 throw source.error(
                         start,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecordedEvent {
     private static final int USUAL_FIELDS = 8;
     private static final int[] NO_PLACES = {};
-    private static final int OFFSET_BITS = 10;
+    private static final int OFFSET_BITS = 8;
     private static final int MAX_OFFSET = (1 << OFFSET_BITS) - 1;
 
     private final int place;
@@ -59,7 +59,7 @@ public final class RecordedEvent {
      * @return false if there already is a field of this name; the event is then unchanged
      */
     public boolean add(String name, @Nullable Object value, int place) {
-        if (has(name)) {
+        if ((size == names.length || !name.equals(names[size])) && has(name)) {
             return false;
         }
         if (size == names.length || (names[size] != null && !names[size].equals(name))) {
@@ -79,7 +79,7 @@ public final class RecordedEvent {
 
     private void keepPlace(int fieldPlace) {
         int offset = fieldPlace - place;
-        boolean fits = offset >= 0 && offset <= MAX_OFFSET && (size + 1) * OFFSET_BITS < Long.SIZE;
+        boolean fits = offset >= 0 && offset <= MAX_OFFSET && (size + 1) * OFFSET_BITS <= Long.SIZE;
         if (fits && places.length == 0) {
             offsets |= (long) offset << (size * OFFSET_BITS);
             return;
@@ -216,8 +216,9 @@ public final class RecordedEvent {
     }
 
     private int field(String name) {
+        int hash = name.hashCode();
         for (int i = 0; i < size; i++) {
-            if (name.equals(names[i])) {
+            if (Objects.requireNonNull(names[i]).hashCode() == hash && name.equals(names[i])) {
                 return i;
             }
         }

@@ -115,6 +115,9 @@ final class ElleJson {
         if (event.error() != null) {
             json.put("error", event.error());
         }
+        if (event.place() != null) {
+            json.put("place", event.place());
+        }
         json.putAll(event.more());
         try {
             out.append(separator).append(JsonValues.line(json));

@@ -3,7 +3,9 @@ package dev.orrery.scenarios.history.format;
 import dev.orrery.sim.history.History;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +40,15 @@ final class IntervalHistory {
 
     private final List<Interval> intervals = new ArrayList<>();
 
+    private final Map<Integer, Long> places = new HashMap<>();
+
     void add(Interval interval) {
         intervals.add(interval);
+    }
+
+    /** Sets the {@linkplain History#placeOf place} of the next operation. */
+    void placeNext(long place) {
+        places.put(intervals.size(), place);
     }
 
     /** Returns the history of all operations. */
@@ -70,6 +79,7 @@ final class IntervalHistory {
                         edge.at());
             }
         }
+        places.forEach((interval, place) -> history.tookEffect(index[interval], place));
         return history;
     }
 

@@ -4,6 +4,7 @@ import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
+import dev.orrery.sim.history.file.LogReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,17 +71,19 @@ final class JepsenLogWriter {
         List<History.Event> events = history.events();
         int written = 0;
         for (History.Fault fault : history.faults()) {
-            write(events.subList(written, fault.eventsBefore()));
+            write(history, events.subList(written, fault.eventsBefore()));
             written = fault.eventsBefore();
             out.append(LINE + ":nemesis\t:info\t:" + fault.f() + "\t" + oneLine(fault.what()) + "\n");
         }
-        write(events.subList(written, events.size()));
+        write(history, events.subList(written, events.size()));
     }
 
-    private void write(List<History.Event> events) throws IOException {
+    private void write(History history, List<History.Event> events) throws IOException {
         for (History.Event event : events) {
             if (event.operation().outcome() != Outcome.FAIL) {
                 write(event.operation(), event.invocation());
+                long place = history.placeOf(event.operation().index());
+                out.append(event.invocation() && place != History.NOWHERE ? LogReader.PLACE + place + "\n" : "");
             }
         }
     }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Call and return are positions in the order of all events, so no two are equal. An operation with an unknown
  * outcome returns after all others. Failed operations are left out, because they had no effect. {@code "Client"} is the
  * name of the client, which Porcupine ignores: the client keeps it when it continues as another process after an
- * unknown outcome.
+ * unknown outcome. It also ignores {@code "Place"}, the {@linkplain History#placeOf place} that spares Orrery a search.
  */
 final class PorcupineJson {
     /** The operations that are known to have ended only with an output. In Go, a missing one is null. */
@@ -82,6 +82,9 @@ final class PorcupineJson {
                 throw source.error(
                         place,
                         "an operation needs an \"Input\" with a function, such as {\"f\":\"write\",\"value\":1}");
+            }
+            if (fields.get("Place") instanceof Long reported && reported >= 0) {
+                intervals.placeNext(reported);
             }
             String f = name.toLowerCase(Locale.ROOT);
             Map<?, ?> output = output();
@@ -152,14 +155,15 @@ final class PorcupineJson {
             if (operation.outcome() != Outcome.FAIL) {
                 boolean known = operation.outcome() == Outcome.OK;
                 long end = known ? positions[2 * operation.index() + 1] : events.size() + operation.index();
-                out.append(separator).append(line(operation, positions[2 * operation.index()], known, end));
+                long call = positions[2 * operation.index()];
+                out.append(separator).append(line(operation, call, known, end, history.placeOf(operation.index())));
                 separator = ",\n";
             }
         }
         out.append(separator.equals("[") ? "[]\n" : "]\n");
     }
 
-    private static String line(Operation operation, long call, boolean known, long end) {
+    private static String line(Operation operation, long call, boolean known, long end, long place) {
         Map<String, @Nullable Object> input = new LinkedHashMap<>();
         input.put("f", operation.f());
         if (operation.key() != null) {
@@ -175,6 +179,9 @@ final class PorcupineJson {
         json.put("Call", call);
         json.put("Output", known ? Collections.singletonMap("value", operation.output()) : Map.of("unknown", true));
         json.put("Return", end);
+        if (place != History.NOWHERE) {
+            json.put("Place", place);
+        }
         return JsonValues.line(json);
     }
 }
