@@ -1,11 +1,10 @@
 package dev.orrery.scenarios.source;
 
-import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.NotTextException;
 import dev.orrery.reports.input.TextDecoder;
+import dev.orrery.reports.input.TextStream;
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.log.LogDetector;
-import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.history.HistoryFile;
@@ -14,8 +13,10 @@ import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.sim.history.file.HistoryText;
 import dev.orrery.sim.history.file.UnreadableHistoryException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -29,11 +30,18 @@ import org.jspecify.annotations.Nullable;
 /** The files of a history: one file, a file per client, a run directory, a store, or standard input. */
 public final class HistorySource {
 
+    /** The number of bytes from which the format is detected. Jepsen's log may have many other lines before its first event. */
+    private static final int SAMPLE_BYTES = 1 << 22;
+
+    /** A text is in memory twice while it is decoded, so it may take at most this fraction of the heap. */
+    private static final int HEAP_DIVISOR = 3;
+
     private final List<String> words;
     private final @Nullable String format;
     private HistorySize size = HistorySize.UNKNOWN;
     private @Nullable InputStream piped;
     private String advice = "";
+    private long fileBytes;
 
     /**
      * Creates a source that has not been read.
@@ -159,12 +167,14 @@ public final class HistorySource {
         return new HistoryText(all.toString(), files);
     }
 
+    /** Reads a file; only its start if that has no known format. */
     private String text(String word) throws FolderException, UnreadableFileException {
         Path path = Path.of(word);
         String name = ScenarioSource.name(word);
         try (InputStream in = open(word, path)) {
-            byte[] bytes = TextFile.bytes(in);
-            if (HistoryFile.isJepsenStore(bytes)) {
+            TextStream stream = TextStream.open(in);
+            byte[] sample = stream.content().readNBytes(SAMPLE_BYTES);
+            if (HistoryFile.isJepsenStore(sample)) {
                 throw new UnreadableFileException(
                         name,
                         "",
@@ -173,14 +183,39 @@ public final class HistorySource {
                         "this is a binary Jepsen test store; check the " + RunFolder.HISTORY
                                 + " in the same directory");
             }
-            return TextDecoder.decode(bytes);
+            if (sample.length < SAMPLE_BYTES) {
+                return TextDecoder.decode(sample);
+            }
+            String start = TextDecoder.decodeLeniently(sample);
+            if (format != null || HistoryFormat.of(start).isPresent()) {
+                return TextDecoder.decode(whole(sample, stream));
+            }
+            String notText = stream.whyNotText();
+            if (notText != null) {
+                throw new UnreadableFileException(name, "", 1, 1, notText);
+            }
+            return start;
         } catch (NotTextException invalid) {
             throw new UnreadableFileException(name, "", invalid.line(), invalid.column(), invalid.problem());
-        } catch (InvalidLineException tooLong) {
-            throw new UnreadableFileException(name, "", 1, 1, String.valueOf(tooLong.getMessage()));
         } catch (IOException failed) {
             throw FolderException.of("read", path, failed);
         }
+    }
+
+    /** Reads the rest of a file after its sample, unless it does not fit in memory. */
+    private byte[] whole(byte[] sample, TextStream stream) throws IOException {
+        size = HistorySize.of(stream.head(), fileBytes);
+        long heap = Runtime.getRuntime().maxMemory();
+        int limit = (int) Math.min(Integer.MAX_VALUE - SAMPLE_BYTES, heap / HEAP_DIVISOR);
+        if (!size.exceeds(heap)) {
+            InputStream all = new SequenceInputStream(new ByteArrayInputStream(sample), stream.content());
+            byte[] bytes = all.readNBytes(limit);
+            size = HistorySize.of(stream.head(), bytes.length);
+            if (bytes.length < limit && !size.exceeds(heap)) {
+                return bytes;
+            }
+        }
+        throw new UsageException(size.tooLargeFor(heap));
     }
 
     /** Returns the folder of the latest test in a store of Maelstrom or Jepsen; any other folder itself. */
@@ -198,17 +233,13 @@ public final class HistorySource {
         }
         Path file = Files.isDirectory(path) ? latest(path).resolve(RunFolder.HISTORY) : path;
         if (!Files.exists(file)) {
-
             throw new UsageException(
                     file.equals(path)
                             ? "the file " + path + " does not exist"
                             : path + " is not a run directory: it has no " + RunFolder.HISTORY);
         }
-        size = HistorySize.of(file);
-        long heap = Runtime.getRuntime().maxMemory();
-        if (size.exceeds(heap)) {
-            throw new UsageException(size.tooLargeFor(heap));
-        }
+
+        fileBytes = Files.size(file);
         return Files.newInputStream(file);
     }
 }

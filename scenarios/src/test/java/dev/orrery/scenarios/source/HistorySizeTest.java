@@ -4,11 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 final class HistorySizeTest {
     private static final String READ = """
@@ -16,11 +12,8 @@ final class HistorySizeTest {
             {:process 1, :type :ok, :f :read, :value 123456}
             """;
 
-    @TempDir
-    private Path folder = Path.of("");
-
     @Test
-    void operationsOfALongFileAreEstimatedFromItsBeginning() throws IOException {
+    void operationsOfALongFileAreEstimatedFromItsBeginning() {
         HistorySize size = size(READ.repeat(10_000));
 
         assertTrue(Math.abs(size.operations() - 10_000) < 20, size::toString);
@@ -29,14 +22,14 @@ final class HistorySizeTest {
     }
 
     @Test
-    void messageNamesOperationsMemoryAndRemedy() throws IOException {
+    void messageNamesOperationsMemoryAndRemedy() {
         assertEquals(
                 "roughly 10 operations need about 1.5 GB of memory, but the JVM heap is limited to 1.0 GB; increase it, for example with"
                         + " JAVA_TOOL_OPTIONS=-Xmx2g, or check only some of the keys",
                 size(READ.repeat(10)).tooLargeFor(1 << 30));
     }
 
-    private HistorySize size(String text) throws IOException {
-        return HistorySize.of(Files.writeString(folder.resolve("history.edn"), text));
+    private HistorySize size(String text) {
+        return HistorySize.of(text.substring(0, Math.min(text.length(), 1 << 16)), text.length());
     }
 }
