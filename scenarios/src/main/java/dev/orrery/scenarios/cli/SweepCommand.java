@@ -302,7 +302,10 @@ final class SweepCommand extends Subcommand {
                 if (!summary.failures().isEmpty() && output.isDetailed()) {
                     report("shrinking one failure of each kind");
                 }
-                failures.saveCases(summary, cases, saved, note -> report("note: " + note));
+                ProgressDisplay display = output.progress();
+                Consumer<Path> erase = file -> display.end();
+                new FailureFolders(argument, out, interruption.cancelling(display.ofSearch("runs")))
+                        .saveCases(summary, cases, erase.andThen(saved), note -> report("note: " + note));
             }
         }
         return new Suite.Ended(

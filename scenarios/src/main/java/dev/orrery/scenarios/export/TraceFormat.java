@@ -34,7 +34,7 @@ record TraceFormat(Converter converter) implements RunFormat.Exporter {
         Path temporary = TemporaryFiles.create("trace", ".jsonl");
         try {
             try (OutputStream trace = new BufferedOutputStream(Files.newOutputStream(temporary))) {
-                run.again(RunOptions.DEFAULT.recording(new Recording.Stream(trace, true)));
+                run.again(RunOptions.DEFAULT.withoutReports().recording(new Recording.Stream(trace, true)));
             }
             converter.write(TraceReader.open(temporary), run.around(), out);
         } finally {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.invocation;
 
+import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,7 +62,11 @@ public record Reproduction(String scenario, Seed seed, List<String> options) {
 
     private static String line(String program, List<String> words) {
         StringBuilder line = new StringBuilder(quoted(program));
-        words.forEach(word -> line.append(' ').append(quoted(word)));
+        for (int i = 0; i < words.size(); i++) {
+            // The word after the command is a path, which must not look like an option.
+            boolean isMistakable = i == 1 && words.get(i).matches("(?s)-.+");
+            line.append(' ').append(quoted((isMistakable ? "./" : "") + words.get(i)));
+        }
         return line.toString();
     }
 
@@ -77,6 +82,9 @@ public record Reproduction(String scenario, Seed seed, List<String> options) {
             return word.matches("(?!~|-\\w.*\\.)[A-Za-z0-9_./\\\\:=+~-]+")
                     ? word
                     : '"' + word.replaceAll("(\\\\+)(?=\"|$)", "$1$1").replace("\"", "\"\"") + '"';
+        }
+        if (!ControlCharacters.escape(word).equals(word.replace("\n", "\\n"))) {
+            return "$'" + ControlCharacters.escape(word.replace("\\", "\\\\").replace("'", "\\'")) + "'";
         }
         return word.matches("[A-Za-z0-9_./:=@%+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }

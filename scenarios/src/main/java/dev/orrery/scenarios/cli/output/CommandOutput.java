@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.sim.history.ControlCharacters;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ public record CommandOutput(
 
     /** Prints the path of something that was written, unless the output is only the verdict. */
     public void printPath(String name, Path path) {
-        printDetail(TextLayout.field(name, path.toString()));
+        printDetail(TextLayout.field(name, ControlCharacters.escape(path.toString())));
     }
 
     /** Prints a line that is not part of the result. */

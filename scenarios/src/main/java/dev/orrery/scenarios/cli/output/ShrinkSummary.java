@@ -30,7 +30,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
      */
     public List<String> lines(Seed seed, StatusSymbols symbols, boolean quiet) {
         String verdict = symbols.success("SHRUNK") + "  " + reduction() + ", in " + Format.count(shrunk.runs(), "run")
-                + (shrunk.atFixedPoint() ? "" : "; the budget was exhausted, so a smaller case may exist");
+                + (shrunk.atFixedPoint() ? "" : "; the search stopped early, so a smaller case may exist");
         if (quiet) {
             return List.of(verdict);
         }

@@ -1,0 +1,159 @@
+package dev.orrery.scenarios.cli;
+
+import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.invocation.Reproduction;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The commands around a run that has more events than they keep in memory. */
+@Tag("slow")
+final class LongRunsTest {
+    private static final String FAILOVER = """
+            name: failover
+            seed: 1
+            system: {name: raft-kv, nodes: 5}
+            duration: %s
+            workload: {name: register, rate: 100/s}
+            faults: [{partition: {target: {role: leader}}, at: %s, for: 4s}]
+            """;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private String scenario(String duration, String faultAt) throws IOException {
+        return Files.writeString(folder.resolve(duration + faultAt + ".yaml"), FAILOVER.formatted(duration, faultAt))
+                .toString();
+    }
+
+    private static JsonNode json(String... words) {
+        return JsonMapper.shared().readTree(orrery(words).out());
+    }
+
+    @Test
+    void longerDurationDoesNotChangeTheExplainedWaits() throws IOException {
+        JsonNode brief = json("explain", scenario("15s", "5s"), "--json");
+        JsonNode longer = json("explain", scenario("120s", "5s"), "--json");
+
+        assertTrue(longer.at("/cone/from").asLong() > 10_000_000_000L);
+        assertEquals(3, brief.at("/waited/0/requests").size());
+        assertEquals(brief.path("waited"), longer.path("waited"));
+    }
+
+    @Test
+    void budgetStopsTheFirstRerun() throws IOException {
+        assertEquals(
+                3, orrery("explain", scenario("1h", "5s"), "--budget", "1ms").exitCode());
+    }
+
+    @Test
+    void longerDurationDoesNotChangeTheFirstDifference() throws IOException {
+        JsonNode brief = json("diff", scenario("3s", "1s"), scenario("3s", "2s"), "--json");
+        JsonNode longer = json("diff", scenario("40s", "1s"), scenario("40s", "2s"), "--json");
+
+        assertEquals(1_000_000_000L, brief.at("/first/a/t").asLong());
+        assertEquals(brief.path("first"), longer.path("first"));
+        assertEquals(0, brief.path("notes").size());
+        assertEquals(1, longer.path("notes").size(), "says where it stopped");
+    }
+
+    @Test
+    void lateDifferenceIsFound() throws IOException {
+        JsonNode late = json("diff", scenario("40s", "38s"), scenario("40s", "39s"), "--json");
+
+        assertEquals(38_000_000_000L, late.at("/first/a/t").asLong());
+    }
+
+    @Test
+    void traceWithoutItsStartIsNotComparedAsAWholeTrace() throws IOException {
+        String scenario = scenario("3s", "1s");
+        orrery("run", scenario, "--trace", "--out", folder.toString());
+        Path trace = folder.resolve("failover/0x1/trace.jsonl");
+        List<String> lines = new ArrayList<>(Files.readAllLines(trace));
+        lines.subList(1, 1001).clear();
+        lines.add(1, "{\"i\":1000,\"t\":0,\"k\":\"note\",\"event\":\"trace-cut\",\"cause\":0}");
+        Files.write(trace, lines);
+
+        assertEquals(
+                0,
+                orrery("diff", folder.resolve("failover/0x1").toString(), scenario)
+                        .exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"jepsen-edn,1", "elle-json,2", "porcupine-json,1", "porcupine-json,3", "jepsen-log,1", "jepsen-log,4"})
+    void busyHistoryPassesInEveryFormatWithoutASearch(String format, String seed) throws IOException {
+        String run = folder.resolve("failover/0x" + seed).toString();
+        String file = folder.resolve("history").toString();
+        String busy = FAILOVER.formatted("7s", "1s").replace("100/s", "400/s, keys: 2");
+        Files.writeString(folder.resolve("busy.yaml"), busy);
+        orrery("run", folder.resolve("busy.yaml").toString(), "--seed", seed, "--out", folder.toString());
+        orrery("export", run, "--to", format, "--key", "0", "-o", file);
+
+        assertEquals(0, orrery("check", file, "--budget", "1").exitCode());
+        assertEquals(3, orrery("check", file, "--budget", "1", "--blind").exitCode());
+    }
+
+    @Test
+    void falsePlacesDoNotHideAViolation() throws IOException {
+        Path file = Files.writeString(folder.resolve("stale.json"), """
+                [{"ClientId":0,"Input":{"f":"write","value":1},"Call":0,"Output":{},"Return":1,"Place":2},
+                {"ClientId":1,"Input":{"f":"read"},"Call":2,"Output":{"value":null},"Return":3,"Place":1}]
+                """);
+
+        assertEquals(1, orrery("check", file.toString()).exitCode());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"check", "report"})
+    void largeFileOfAnUnknownFormatIsRejectedByItsStart(String command) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new GZIPOutputStream(bytes)) {
+            out.write("INFO worker-1 finished the job\n".repeat(400_000).getBytes(StandardCharsets.UTF_8));
+        }
+        // A reader that reaches the end of this file fails with another error.
+        Path file = Files.write(folder.resolve("app.gz"), Arrays.copyOf(bytes.toByteArray(), bytes.size() - 100));
+
+        Outcome outcome = orrery(command, file.toString());
+
+        assertEquals(2, outcome.exitCode());
+        assertTrue(outcome.err().contains("porcupine-json"), outcome.err());
+    }
+
+    @Test
+    void billionsOfRequestsAreRejected() throws IOException {
+        Outcome run =
+                orrery("run", scenario("720h", "1s"), "--set", "workload.rate=100000/s", "--out", folder.toString());
+
+        assertEquals(2, run.exitCode());
+        assertTrue(run.err().contains("259,200,000,000"), run.err());
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void printedCommandKeepsAnUnusualPathAsAnOperand() {
+        assertEquals("orrery run ./-x.yaml", Reproduction.anywhere(List.of("run", "-x.yaml")));
+        assertEquals("orrery run $'a\\u001b\\'.yaml'", Reproduction.anywhere(List.of("run", "a\u001b'.yaml")));
+    }
+}
