@@ -40,6 +40,7 @@ public final class HistorySource {
     private final @Nullable String format;
     private HistorySize size = HistorySize.UNKNOWN;
     private @Nullable InputStream piped;
+    private boolean mayBeLog;
     private String advice = "";
     private long fileBytes;
 
@@ -98,7 +99,7 @@ public final class HistorySource {
     public HistoryFile readLatencies(String timeUnit, @Nullable InputStream first)
             throws FolderException, UnreadableFileException {
         piped = first;
-        advice = ". If this is a request log, " + LogDetector.FORMAT_ADVICE;
+        mayBeLog = true;
         return read(text -> text.forLatencies(timeUnit));
     }
 
@@ -117,7 +118,7 @@ public final class HistorySource {
                                             ? "; the supported formats are "
                                             : advice + ". The formats of histories are ")
                                     + String.join(", ", HistoryFormat.names())
-                                    + (name().contains(".csv")
+                                    + (!mayBeLog && name().contains(".csv")
                                             ? ". A CSV file must start with its header, so remove any lines above it"
                                             : "")));
         } catch (UnreadableHistoryException wrong) {
@@ -173,6 +174,7 @@ public final class HistorySource {
         String name = ScenarioSource.name(word);
         try (InputStream in = open(word, path)) {
             TextStream stream = TextStream.open(in);
+            advice = mayBeLog ? ". If this is a request log, " + LogDetector.advice(stream) : "";
             byte[] sample = stream.content().readNBytes(SAMPLE_BYTES);
             if (HistoryFile.isJepsenStore(sample)) {
                 throw new UnreadableFileException(

@@ -1,14 +1,16 @@
 package dev.orrery.scenarios.cli;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 final class DrainSentenceTest {
     @Test
     void valueThatLooksLikeAnOperationIsNotRenumbered(@TempDir Path folder) throws IOException {

@@ -73,6 +73,7 @@ final class HistoryReportTest {
                 "op,start,end/read,1,9 | the unit of 'start' is unknown",
                 "time,type,process,f/0,invoke,0,read/8,ok,0,read | most operations would take less than 1us",
                 "op,start_ms,end_ms/read,1,9/read,,20 | 3:1: '' in 'start_ms' is not a valid time",
+                "run,google,wiki/1,66,101/2,68,108 | duration=NAME:ms. Its columns are run, google, wiki",
                 "start_ms,latency/1,9 | the unit of 'latency' is unknown",
                 "op,start_ms,end_ms/a,1,2.5/a,3,9/Total,4,11.5 | 4:1: this row is a total",
                 "start_ms,latency_ms/1,9/2,-1 | 3:1: 'latency_ms' must be a duration",

@@ -18,11 +18,13 @@ import tools.jackson.core.json.JsonFactory;
  * since its data binding takes longer to load than a report takes to write.
  */
 public final class JsonReader {
+    private static final JsonFactory FACTORY = new JsonFactory();
+
     private JsonReader() {}
 
     /** Parses a text; a {@link JacksonException} names the position of a syntax error. */
     public static @Nullable Object read(String text) {
-        try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             Object value = parser.nextToken() == null ? null : value(parser, JsonReader::scalar);
             parser.nextToken();
             return value;

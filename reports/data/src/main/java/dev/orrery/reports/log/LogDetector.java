@@ -97,6 +97,15 @@ public final class LogDetector {
         return columns;
     }
 
+    /** Returns how to describe a file that was not detected as a log. */
+    public static String advice(TextStream input) throws IOException {
+        Columns columns = find(input, LogOptions.DETECT);
+        return columns != null && columns.rows instanceof TableRows && columns.sampleSize() > 0
+                ? "name the column with the latencies and its unit, as in --log-format duration=NAME:ms. Its columns are "
+                        + columns.listed()
+                : FORMAT_ADVICE;
+    }
+
     /** Returns how to describe a log that could not be read with some options. */
     static String advice(LogOptions options) {
         return String.valueOf(options.format()).contains("log-format ")
