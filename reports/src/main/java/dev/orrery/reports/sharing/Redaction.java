@@ -77,7 +77,11 @@ public final class Redaction {
             List<String> entries = new ArrayList<>();
             for (YamlNode.Entry entry : mapping.entries()) {
                 String key = entry.key().text();
-                entries.add(key + ": " + write(entry.value(), path + "/" + key, depth + 1));
+                boolean isAssignment = path.endsWith("/environment") && key.contains("=");
+                entries.add(
+                        isAssignment
+                                ? write(entry.key(), path, depth + 1)
+                                : key + ": " + write(entry.value(), path + "/" + key, depth + 1));
             }
             String line = "\n" + "  ".repeat(depth);
             return depth < 2 ? line + String.join(line, entries) : "{" + String.join(", ", entries) + "}";

@@ -59,9 +59,16 @@ record Suite(
     /** Reads all scenarios, runs them, and returns the worst exit code. A single scenario has its usual output. */
     int run(List<String> words, Function<String, ScenarioArgument> reader, Step step)
             throws FolderException, IOException {
-        List<ScenarioArgument> scenarios = read(words, reader);
         if (junit != null) {
             OutputFile.check(junit, OutputKind.JUNIT);
+        }
+        List<ScenarioArgument> scenarios;
+        try {
+            scenarios = read(words, reader);
+        } catch (InvalidScenarioException invalid) {
+            // Otherwise, CI would publish the report of an earlier command.
+            writeJUnit(List.of(new TestCase("validation", Verdict.INCONCLUSIVE, String.valueOf(invalid.getMessage()))));
+            throw invalid;
         }
         boolean isAlone = !ScenarioSource.areSeveral(words);
         if (!isAlone && output.json()) {
@@ -85,11 +92,7 @@ record Suite(
                                     + ended.test().message());
                 }
             }
-            if (junit != null) {
-                String xml = JUnitReport.of(
-                        "orrery " + command, all.stream().map(Ended::test).toList());
-                OutputFile.write(junit, OutputKind.JUNIT, xml);
-            }
+            writeJUnit(all.stream().map(Ended::test).toList());
             Ended worst = Collections.max(all, Comparator.comparing(each -> ExitCode.severity(each.exitCode())));
             if (!isAlone) {
                 printVerdict(all, worst);
@@ -98,6 +101,12 @@ record Suite(
                 output.printPath("report", out.resolve(Report.INDEX));
             }
             return worst.exitCode();
+        }
+    }
+
+    private void writeJUnit(List<TestCase> tests) throws FolderException {
+        if (junit != null) {
+            OutputFile.write(junit, OutputKind.JUNIT, JUnitReport.of("orrery " + command, tests));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.config;
 
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.language.Suggestion;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
@@ -121,7 +122,7 @@ final class Product {
                 .filter(key -> !key.isCount()
                         && !key.name().endsWith(".enabled")
                         && key.name().length() >= DISTINCTIVE)
-                .filter(key -> last.equals(plain(key.name()))
+                .filter(key -> Suggestion.distance(last, plain(key.name())) <= 1
                         || name.endsWith("." + key.name())
                         || plain(name).equals(plain(key.name()))
                         || (setting.isVariable()

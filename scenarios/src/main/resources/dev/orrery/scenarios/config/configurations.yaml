@@ -48,7 +48,7 @@ consul-1.20:
   variables: CONSUL_
   keys:
     members: {min: 0, also: [bootstrap_expect, bootstrap-expect, bootstrapExpect, replicaCount, replicas, Replicas]}
-    raft_multiplier: {max: 10, means: {0: 5}, also: [performance.raft_multiplier, raftMultiplier]}
+    raft_multiplier: {max: 10, also: [performance.raft_multiplier, raftMultiplier]}
     raft_snapshot_threshold: {means: {0: 16384}}
     raft_trailing_logs: {means: {0: 10240}}
     raft_prevote_disabled: {words: [true, false]}
@@ -72,7 +72,7 @@ zookeeper-3.9:
   variables: ZOO_CFG_|ZOO_|ZOOKEEPER_|ZK_
   keys:
     members: {also: [replicaCount, replicas]}
-    tickTime: {default: 2000, also: [tick_time]}
+    tickTime: {default: 3000, also: [tick_time]}
     syncLimit: {default: 5, also: [sync_limit]}
     snapCount: {floor: 2}
   options:
@@ -123,7 +123,9 @@ cassandra-4.1:
     disk_failure_policy: stop
     commit_failure_policy: stop
     allocate_tokens_for_local_replication_factor: ""
+    hinted_handoff_disabled_datacenters: ""
   voids:
+    hinted_handoff_disabled_datacenters: {when: '(?!""$).+', why: "every simulated server gets hints; use hinted_handoff_enabled: false to test without them"}
     commitlog_sync_period:
       when: "(?!(10s|10000ms)$).+"
       if: [{commitlog_sync: {periodic: true, "*": false}}, true]
@@ -177,6 +179,7 @@ postgres-patroni:
     tags.nosync: "false"
     tags.failover_priority: "1"
     postgresql.parameters.fsync: "true"
+    postgresql.parameters.wal_writer_delay: 200|200ms
     postgresql.parameters.synchronous_standby_names: ""
   voids:
     pause: {when: "true", why: "a paused cluster never fails over; run patronictl resume"}
@@ -191,6 +194,10 @@ postgres-patroni:
       if: [{synchronous_mode: {true: false, quorum: false}}, true]
       why: "real commits wait for these standbys, but simulated commits do not; use synchronous_mode instead"
     standby_cluster.host: {when: '(?!""$).+', why: "a standby cluster accepts no writes; specify the files of the primary cluster"}
+    postgresql.parameters.wal_writer_delay:
+      when: "(?!(200|200ms)$).+"
+      if: {synchronous_commit: {false: true}}
+      why: "a power loss can lose three times this delay, but the simulation assumes 200ms; use 200ms, or set synchronous_commit to on"
     postgresql.parameters.fsync: {when: "false", why: "a power loss can corrupt the database; set fsync to on"}
 
 redis-sentinel:
@@ -272,6 +279,7 @@ mongodb-7:
     heartbeatIntervalMillis: "2000"
     catchUpTimeoutMillis: "-1"
     chainingAllowed: "true"
+    storage.journal.commitIntervalMs: "100"
     getLastErrorDefaults.w: "1"   # MongoDB ignores it since version 5
   voids:
     members.arbiterOnly: {when: "true", why: "an arbiter holds no data, but every simulated member does, and with an arbiter the default write concern is usually 1; replace the arbiter with a secondary"}
@@ -280,6 +288,10 @@ mongodb-7:
     members.secondaryDelaySecs: {when: "(?!0$).+", why: "no simulated member is delayed; assess only the other members"}
     members.slaveDelay: {when: "(?!0$).+", why: "no simulated member is delayed; assess only the other members"}
     readPreference: {when: "(?!primary$).+", why: "real reads can be stale, but simulated reads go to the primary; use primary"}
+    storage.journal.commitIntervalMs:
+      when: "(?!100$).+"
+      if: [{j: {true: false, false: true}}, {w: {majority: false, "*": true}}]
+      why: "a power loss loses the writes of this interval, but the simulation assumes 100 ms; use 100, or j: true"
     w: {when: "0", why: "the simulation uses w: 1, which loses fewer writes than w: 0; use w: majority"}
 
 kafka-3.9:
@@ -293,7 +305,7 @@ kafka-3.9:
     min.insync.replicas: {max: 100}
     replica.lag.time.max.ms: {}
     unclean.leader.election.enable: {words: [true, false]}
-    acks: {default: all, words: [all, -1, 1, 0]}
+    acks: {default: all, words: [all, -1, 1, 0], also: [request.required.acks, properties.acks]}
     controlled.shutdown.enable: {words: [true, false]}
     default.replication.factor: {max: 100, also: [defaultReplicationFactor]}
     log.flush.interval.messages: {min: 0, means: {9223372036854775807: 0}, also: [logFlushIntervalMessages]}

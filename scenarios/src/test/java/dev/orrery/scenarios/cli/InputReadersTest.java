@@ -150,6 +150,8 @@ final class InputReadersTest {
     @ParameterizedTest
     @CsvSource({
         "'latency_ms,label/5,a/6,b/7,c/6,Average', statistic",
+        "'latency_ms,label/5,a/6,b/11,Total/2,Rows', total",
+        "latency_ms/1/2/4/8/16//31, total",
         "'4,a/latency_ms,label/5,b/6,c', the header is on line 2"
     })
     void rowThatMayNotBeARequestIsRejected(String table, String cause) throws IOException {

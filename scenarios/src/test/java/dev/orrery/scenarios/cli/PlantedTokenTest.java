@@ -92,7 +92,7 @@ final class PlantedTokenTest {
                     files: {app.conf: password=TOKEN-file, other.conf: TOKEN-unread}
                     ready: {log: up}
                     mount: []
-                  cache: {command: "sh -c 'sleep 1000' TOKEN-argument", mount: []}
+                  cache: {command: "sh -c 'sleep 1000' TOKEN-argument", mount: [], environment: {KEY=TOKEN-assigned}}
                 test:
                   mount: []
                   run: |
@@ -136,6 +136,8 @@ final class PlantedTokenTest {
                 "services: {api: {comand: a, environment: {A: b, KEY: TOKEN}}}",
                 "services: {api: {command: a, enviroment: ['KEY=TOKEN']}}",
                 "services: {api: {comand: redis-cli --password TOKEN}}",
+                "services: {api: {comand: a, environment: {A: {b}, KEY: TOKEN}}}",
+                "services:\n  api:\n    environment:\n    KEY: TOKEN",
                 "services:\n  api:\n    environment:\n      KEY: TOKEN: x",
                 "services:\n  api:\n    environment:\n    - KEY=a\n    - KEY=TOKEN: [",
                 "services:\n  api:\n    environment:\n      KEY: [TOKEN]"

@@ -90,6 +90,7 @@ final class RulesTest {
             consul-1.20      | bootstrap_expect = 1                             | nodes=1
             consul-1.20      | bootstrap_expect = 0                             | ``
             kafka-3.9        | acks=1                                           | confirm=alone
+            kafka-3.9        | request.required.acks=1                          | confirm=alone
             kafka-3.9        | broker.heartbeat.interval.ms=1000                | renew-every=1s nodes=1
             kafka-3.9        | min.insync.replicas=2~replica.lag.time.max.ms=10000 | min-replicas=1 max-lag=10s nodes=1
             """)
@@ -155,6 +156,16 @@ final class RulesTest {
             etcd-3.5         | heartbeat-interval: 201                                    | heartbeat-interval=201
             etcd-3.5         | election-timeout: 5s                                       | election-timeout
             etcd-3.5         | election_timeout: 5000                                     | election-timeout
+            etcd-3.5         | election-timout: 5000                                      | election-timeout
+            consul-1.20      | raft_multiplier = 0                                        | raft_multiplier
+            cassandra-4.1    | commitlog_sync_period: 60s                                 | commitlog_sync_period
+            cassandra-4.1    | commitlog_sync_period: 60s~commitlog_sync: batch           | ``
+            cassandra-4.1    | commitlog_sync_period: 10000ms                             | ``
+            cassandra-4.1    | hinted_handoff_disabled_datacenters: [dc1]                 | hinted_handoff_disabled_datacenters
+            postgres-patroni | postgresql: {parameters: {wal_writer_delay: 10s, synchronous_commit: off}} | postgresql.parameters.wal_writer_delay
+            postgres-patroni | postgresql: {parameters: {wal_writer_delay: 10s}}          | ``
+            mongodb-7        | w: 1~storage: {journal: {commitIntervalMs: 500}}           | storage.journal.commitIntervalMs
+            mongodb-7        | storage: {journal: {commitIntervalMs: 500}}                | ``
             etcd-3.5         | services: {a: {image: etcd}}                               | system.nodes
             consul-1.20      | read_replica = true                                        | read_replica
             postgres-patroni | synchronous_mode: on~synchronous_node_count: 2             | synchronous_node_count

@@ -45,6 +45,21 @@ final class HitRateTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"404, 1", "502, 0"})
+    void serverErrorIsNeverAHit(int status, double hitRate) throws IOException {
+        List<String> log = LOOP.stream()
+                .map(line -> line.replace(" 200 ", " " + status + " "))
+                .toList();
+
+        assertEquals(
+                hitRate,
+                run(HASHED, log)
+                        .json("--cache-size=70")
+                        .at("/hitRates/0/hitRate")
+                        .asDouble());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"7", "3000B"})
     void weightedRoundRobinHasTheHitsOfPlainLruCaches(String size) throws IOException {
         boolean isBytes = size.endsWith("B");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.input.UnreadableFileException;
+import dev.orrery.reports.nodes.NodeFile;
 import dev.orrery.scenarios.invocation.UsageException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,6 +103,15 @@ final class NodeFileTest {
     void errorNamesItsLineAndCause(String text, int line, String cause) {
         assertContains("nodes:" + line + ":", assertThrows(UnreadableFileException.class, () -> read(text, "")));
         assertContains(cause, assertThrows(UnreadableFileException.class, () -> read(text, "")));
+    }
+
+    @Test
+    void commentIsNotAHeader() throws Exception {
+        assertEquals(
+                2,
+                NodeFile.read("# cache nodes\na:1 600\nb:1 300\n", null, "")
+                        .members()
+                        .size());
     }
 
     @Test

@@ -42,7 +42,8 @@ public final class HitRates {
         if (replay.requests != analysis.keys.requests()) {
             throw new IllegalArgumentException("--cache-size needs a line for each request, not counts");
         } else if (Arrays.stream(replay.sizes).allMatch(size -> size == 0)) {
-            throw new IllegalArgumentException("--cache-size in bytes needs a log with sizes; give a number of keys");
+            throw new IllegalArgumentException(
+                    "--cache-size in bytes needs an access log with sizes; give a number of keys");
         } else if (replay.isSorted()) {
             throw new IllegalArgumentException(
                     "--cache-size needs the requests in their real order, but this file is sorted by key");

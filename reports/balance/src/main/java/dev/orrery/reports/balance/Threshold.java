@@ -95,7 +95,9 @@ public record Threshold(String metric, double limit, boolean isStrict) {
                     ? List.of(now)
                     : List.of(
                             now,
-                            hitRate(" after the change", rates.effects.get(0).warm()));
+                            hitRate(
+                                    " once warm after the change",
+                                    rates.effects.get(0).warm()));
 
         } else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
             throw new IllegalArgumentException("with --then and a policy that does not hash, limit only the hit rate");

@@ -10,12 +10,14 @@ import dev.orrery.reports.keys.KeyReader;
 import dev.orrery.reports.log.LogDetector;
 import dev.orrery.reports.log.LogField;
 import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.KeyExpression;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.text.Format;
+import dev.orrery.sim.request.Request.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -243,8 +245,18 @@ public final class TrafficReader {
                     return null;
                 }
             }
-            return replayed(key, log.bytes(), caches == null || !isUrl || READS.contains(log.field("method")));
+            return replayed(
+                    key,
+                    log.bytes(),
+                    caches == null || !isUrl || (READS.contains(log.field("method")) && isStored(request)));
         });
+    }
+
+    /** Returns whether an HTTP cache may store a response. Of the errors, that holds only for a missing resource. */
+    private static boolean isStored(LoggedRequest request) {
+        return request.outcome() == Outcome.OK
+                || request.status().equals("404")
+                || request.status().equals("410");
     }
 
     /** Returns whether a result depends on how the URLs were spelled, and the logged servers do not confirm it. */

@@ -26,8 +26,13 @@ final class NodeTable {
         }
         Row header = table.header();
         int name = column(header, NAME);
-        // A single column could also be a list that has a node with such a name.
-        if (name < 0 || header.cells().size() == 1) {
+        // A single column could also be a list that has a node with such a name, and a list may start with any comment.
+        if (name < 0
+                || header.cells().size() == 1
+                || text.lines()
+                        .skip(header.line() - 1L)
+                        .limit(1)
+                        .anyMatch(line -> line.strip().startsWith("#"))) {
             return null;
         }
         int weight = column(header, WEIGHT);

@@ -9,7 +9,7 @@ public final class Cells {
 
     /** The label of a row that summarizes the rows above. */
     public static final Pattern STATISTIC =
-            Pattern.compile("(?i)(" + TOTAL + "|average|avg|mean|median|min(imum)?|max(imum)?|std|p\\d\\d)\\b.*");
+            Pattern.compile("(?i)(" + TOTAL + "|average|avg|mean|median|min(imum)?|max(imum)?|std|count|p\\d\\d)\\b.*");
 
     /** A number with a decimal comma. */
     public static final Pattern DECIMAL_COMMA =

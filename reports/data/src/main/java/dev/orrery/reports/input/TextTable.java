@@ -94,6 +94,7 @@ public final class TextTable {
                 .takeWhile(cell -> !cell.isEmpty())
                 .toList();
         return !hasNumber(start)
+                && !start.stream().skip(1).anyMatch("-"::equals)
                 && filled(cells) >= Math.min(2, usualWidth)
                 && (isContent(line) ? 2 * cells.size() >= usualWidth : cells.size() == usualWidth);
     }

@@ -25,6 +25,12 @@ public final class RequestReader {
             "^#|\\b[IWE]\\d{4} \\d|\\blevel=\\w+ msg=|\\b(?:INF|WRN|ERR)\\b|: (?:Proxy|Server|Stopping|Health check|backend) "
                     + "|(?i:[\\[:](?:debug|info|notice|warn|warning|error|crit|alert|emerg)]|\t(?:info|warn|warning|error)\t)");
 
+    private static final String NOT_A_REQUEST =
+            "this row is a total or a statistic of the rows above, not a request; remove it";
+
+    /** With fewer rows, a duration can be the sum of the others by chance. */
+    private static final int MIN_ROWS_OF_A_SUM = 5;
+
     private final Anomalies anomalies = new Anomalies();
     private final List<String> steps;
     private final Lines lines;
@@ -43,8 +49,13 @@ public final class RequestReader {
     private long requests;
     private long totalDuration;
 
-    /** The first of the latest rows that look like a spreadsheet's statistics; 0 if there is none, or -1 if requests have such labels. */
+    /** The first of the latest rows that look like a spreadsheet's statistics; 0 if there is none. */
     private long footer;
+
+    private boolean wasLabelled;
+
+    /** Whether requests have labels such as {@code max}, because other rows follow them. */
+    private boolean hasStatisticNames;
 
     private RequestReader(TextStream input, Columns columns, LogOptions options) throws InvalidLineException {
         this.columns = columns;
@@ -120,8 +131,7 @@ public final class RequestReader {
             }
         }
         if (footer > 0) {
-            throw new InvalidLineException(
-                    footer, "this row is a total or a statistic of the rows above, not a request; remove it");
+            throw new InvalidLineException(footer, NOT_A_REQUEST);
         }
         if (clock.rounding() != null && (needsTimes || clock.subtractsTimes())) {
             throw new InvalidLineException(1, String.valueOf(clock.rounding()));
@@ -193,19 +203,28 @@ public final class RequestReader {
     }
 
     /** Detects a spreadsheet's total or mean below the table, which would count as a request. Most such rows have no valid timestamp. */
-    private void watchForFooter(long line) {
-        boolean isStatistic = requests++ > 1
-                && footer >= 0
-                && (!clock.hasStarts() || (clock.duration() == totalDuration && totalDuration > 0))
-                && IntStream.range(0, columns.rows.names().size())
-                        .mapToObj(columns.rows::get)
-                        .anyMatch(Cells.STATISTIC.asMatchPredicate());
-        if (isStatistic && footer == 0) {
-            footer = line;
-        } else if (!isStatistic && footer > 0 && !clock.hasStarts()) {
-            footer = -1;
-        }
+    private void watchForFooter(long line) throws InvalidLineException {
+        boolean isSum = requests++ > 1 && clock.duration() == totalDuration && totalDuration > 0;
         totalDuration += Math.max(0, clock.duration());
+        if (isSum && hasCell(Cells.TOTAL)) {
+            throw new InvalidLineException(line, NOT_A_REQUEST);
+        }
+        if (!clock.hasStarts()) {
+            boolean isLabelled = requests > 2 && !hasStatisticNames && hasCell(Cells.STATISTIC);
+            hasStatisticNames |= wasLabelled && !isLabelled;
+            wasLabelled = isLabelled;
+            if (!isLabelled && !(isSum && requests > MIN_ROWS_OF_A_SUM)) {
+                footer = 0;
+            } else if (footer == 0) {
+                footer = line;
+            }
+        }
+    }
+
+    private boolean hasCell(Pattern content) {
+        return IntStream.range(0, columns.rows.names().size())
+                .mapToObj(columns.rows::get)
+                .anyMatch(content.asMatchPredicate());
     }
 
     /** Visits the name and the nanoseconds of each logged part of the current request's duration. */

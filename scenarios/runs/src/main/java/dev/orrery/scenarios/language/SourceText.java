@@ -16,8 +16,10 @@ import java.util.stream.Stream;
 public record SourceText(String name, List<String> lines) {
 
     private static final Pattern ENVIRONMENT = Pattern.compile("\\benv\\w*[\"']?\\s*:");
-    private static final Pattern INLINE_ENVIRONMENT =
-            Pattern.compile(ENVIRONMENT + "((?:\"[^\"]*+\"|'[^']*+'|[^}\\]])*+)");
+    private static final Pattern INLINE_ENVIRONMENT = Pattern.compile(ENVIRONMENT + "(.*)");
+    /** No key of a scenario is in capitals, so this is a variable with the wrong indentation. */
+    private static final Pattern VARIABLE = Pattern.compile("[\\s-]*[A-Z][A-Z_\\d]+[:=]");
+
     private static final Pattern BLOCK_VALUE = Pattern.compile("^([\\s\"'-]*\\w+[\"']?\\s*[:=]|)(.*)");
     private static final Pattern INLINE_VALUE = Pattern.compile("([:=])\\s*(\"[^\"]*\"|'[^']*'|[^,]*)");
 
@@ -37,13 +39,14 @@ public record SourceText(String name, List<String> lines) {
     public String withoutSecrets(int number, String quotation) {
         String line = line(number);
         Matcher inline = INLINE_ENVIRONMENT.matcher(line);
-        Stream<MatchResult> values = isInEnvironment(number)
-                ? BLOCK_VALUE.matcher(line).results()
-                : inline.results()
-                        .flatMap(variables ->
-                                INLINE_VALUE.matcher(variables.group(1)).results());
+        Stream<MatchResult> values =
+                isInEnvironment(number) || VARIABLE.matcher(line).lookingAt()
+                        ? BLOCK_VALUE.matcher(line).results()
+                        : inline.results()
+                                .flatMap(variables ->
+                                        INLINE_VALUE.matcher(variables.group(1)).results());
         return Stream.concat(values, Secrets.PASSWORD.matcher(line).results())
-                .map(found -> found.group(2).replaceAll("^[\\s\"']+|[\\s\"',]+$", ""))
+                .map(found -> found.group(2).replaceAll("^[\\s\"']+|[\\s\"',}\\]]+$", ""))
                 .filter(value -> value.length() >= Secrets.MIN_LENGTH)
                 .reduce(
                         quotation,

@@ -71,7 +71,8 @@ public final class Suggestion {
         return !name.equals(candidate) && word.startsWith(name);
     }
 
-    static int distance(String one, String other) {
+    /** Returns the number of letters to insert, delete, change or swap. */
+    public static int distance(String one, String other) {
         int[][] distance = new int[one.length() + 1][other.length() + 1];
         for (int i = 0; i <= one.length(); i++) {
             for (int j = 0; j <= other.length(); j++) {

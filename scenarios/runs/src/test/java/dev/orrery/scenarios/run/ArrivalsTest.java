@@ -145,16 +145,20 @@ final class ArrivalsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2s, INCONCLUSIVE", "3s, PASS"})
-    void runThatEndsBeforeItsLastStageCannotPassWithSeed0(String duration, Verdict verdict) {
-        String stages = "workload: {name: requests, stages: [{rate: 10/s, for: 2s}, {rate: 90/s, for: 1s}]}";
+    @CsvSource(delimiter = '|', textBlock = """
+            stages: [{rate: 10/s, for: 2s}, {rate: 90/s, for: 1s}] | 2s     | {answered: '> 1%'} | INCONCLUSIVE
+            stages: [{rate: 10/s, for: 2s}, {rate: 90/s, for: 1s}] | 2500ms | {answered: '> 1%'} | INCONCLUSIVE
+            stages: [{rate: 10/s, for: 2s}, {rate: 90/s, for: 1s}] | 3s     | {answered: '> 1%'} | PASS
+            stages: [{rate: 10/s, for: 2s}, {rate: 90/s, for: 1s}] | 2s     | null               | PASS
+            arrivals: [1s, 3s]                                     | 2s     | {answered: '> 1%'} | INCONCLUSIVE
+            arrivals: [1s, 3s]                                     | 4s     | {answered: '> 1%'} | PASS
+            """)
+    void thresholdsCannotPassOnAPartOfTheLoadWithSeed0(
+            String load, String duration, String thresholds, Verdict verdict) {
+        FinishedRun run = run("{system: load-balancer, duration: %s, workload: {name: requests, %s}, thresholds: %s}"
+                .formatted(duration, load, thresholds));
 
-        assertEquals(
-                verdict,
-                run("system: load-balancer\nduration: " + duration + "\n" + stages)
-                        .result()
-                        .outcome()
-                        .verdict());
+        assertEquals(verdict, run.result().outcome().verdict());
     }
 
     @Test

@@ -44,7 +44,11 @@ final class RunSummary {
         return symbols.strong(scenario.name())
                 + (overrides.isEmpty() ? "" : " with " + String.join(", ", overrides)) + "  "
                 + scenario.system().provider().name()
-                + (profiles.isEmpty() ? "" : " like " + String.join(", ", profiles)) + ", "
+                + (profiles.isEmpty()
+                        ? ""
+                        : (Profile.system(profiles.get(0)).isPresent() ? " like " : ", ")
+                                + String.join(", ", profiles))
+                + ", "
                 + scenario.system().describeNodes() + ", "
                 + (scenario.system().hasServices() || scenario.workload().load().isElastic()
                         ? ""

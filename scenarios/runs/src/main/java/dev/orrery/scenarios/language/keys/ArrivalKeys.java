@@ -93,7 +93,7 @@ final class ArrivalKeys {
         long last = sample.requests().get(sample.requests().size() - 1).at();
         if (sample.isCut() && last < scope.known(Facts.END).orElse(Long.MAX_VALUE)) {
             files.omit("the requests of the log after " + Durations.brief(last)
-                    + " do not fit into a scenario: shorten 'duration' to less than that");
+                    + " do not fit into a scenario: use a shorter log");
         }
         return new FileForm.Loaded<>(
                 sample.requests(),

@@ -10,7 +10,9 @@ import dev.orrery.sim.fault.MembershipFault;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
+import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
+import dev.orrery.sim.workload.LogReplay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,15 +33,32 @@ public final class Inputs {
                 lines.add("replace-node replaces only the first of its targets: write one fault for each server");
             }
         }
-        if (scenario.workload().load() instanceof Load.Open open) {
-            List<Load.Stage> earlier = open.stages().subList(0, open.stages().size() - 1);
-            if (earlier.stream().mapToLong(Load.Stage::length).sum() >= scenario.duration()) {
-                lines.add("the run ended before the last stage of the load: increase 'duration', or remove that stage");
-            }
+        long needed = durationForThresholds(scenario);
+        if (needed > scenario.duration()) {
+            lines.add("the run omits a part of the load that the thresholds must cover: set 'duration' above "
+                    + Durations.brief(needed) + ", or shorten the load");
         }
         return lines.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Verdicts.unknown(StandingCheck.INPUTS_HONOURED.text(), String.join("\n", lines)));
+    }
+
+    /** Returns the nanoseconds that a run needs to send its stages or its log, if it has thresholds; otherwise 0. A safety check holds for any load. */
+    public static long durationForThresholds(Scenario scenario) {
+        if (scenario.thresholds().isEmpty()) {
+            return 0;
+        }
+        if (scenario.workload().provider() instanceof LogReplay log
+                && !log.arrivals().isEmpty()) {
+            return log.arrivals().get(log.arrivals().size() - 1).at() + 1;
+        }
+        return scenario.workload().load() instanceof Load.Open open
+                        && open.stages().size() > 1
+                ? open.stages().stream()
+                        .mapToLong(Load.Stage::length)
+                        .filter(length -> length < Long.MAX_VALUE)
+                        .sum()
+                : 0;
     }
 
     private static boolean selectsSeveral(Target target, Scenario scenario) {
