@@ -29,7 +29,7 @@ public final class RequestLedger {
 
     /**
      * Returns the ledger of a whole run. If the run ended in an outage that had already lasted longer than a request's timeout, that request
-     * is overdue, even if it was due only a moment ago.
+     * is overdue, unless it has waited less than the fastest successful request.
      */
     public static RequestLedger of(List<Request> requests, long end) {
         long lastSuccess = 0;
@@ -45,9 +45,16 @@ public final class RequestLedger {
         }
         long lasted = outage;
         RequestLedger ledger = new RequestLedger(requests, 0, end, end);
-        return lasted == 0
-                ? ledger
-                : ledger.assumingOverdue(request -> lasted - request.workNanos() > request.timeout());
+        if (lasted == 0) {
+            return ledger;
+        }
+        long fastest = requests.stream()
+                .filter(Request::succeeded)
+                .mapToLong(Request::latency)
+                .min()
+                .orElse(0);
+        return ledger.assumingOverdue(
+                request -> lasted - request.workNanos() > request.timeout() && request.latency() >= fastest);
     }
 
     /** Returns the ledger as it would be if the matching requests in progress missed their deadlines. */
