@@ -93,14 +93,6 @@
         <directory>src/site</directory>
         <targetPath>dev/orrery/play/sources</targetPath>
       </resource>
-      <!-- The scenario and seed with which the campaign first found each planted bug. -->
-      <resource>
-        <directory>../../src/test/resources/dev/orrery/scenarios/campaign</directory>
-        <includes>
-          <include>first-finds.txt</include>
-        </includes>
-        <targetPath>dev/orrery/play/page</targetPath>
-      </resource>
     </resources>
     <plugins>
       <!-- Compiles the program to WebAssembly, unless it has not changed, and packs the page. -->

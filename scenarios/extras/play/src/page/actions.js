@@ -9,7 +9,7 @@ const SERVER_ACTIONS = {
   pause: { key: "p", label: "Pause", hint: "as in a long garbage collection", lasts: true,
     fault: nodes => `pause: {target: ${target(nodes)}}`,
     words: (nodes, { length }) => `pause ${list(nodes)}${during(length)}` },
-  cut: { key: "c", label: "Isolate", hint: "no message gets through to the others", lasts: true,
+  cut: { key: "c", label: "Isolate", hint: "no message gets through to the others", lasts: true, whileDown: true,
     fault: nodes => nodes.length === 1 ? `partition: {target: ${target(nodes)}}` : `partition: {shape: groups, groups: [[${nodes.join(", ")}]]}`,
     words: (nodes, { length }) => `isolate ${list(nodes)}${during(length)}` },
   expire: { key: "x", label: "Time out", hint: "its timer fires now",
@@ -53,6 +53,16 @@ function messageChange(name, message, usual) {
   const fate = MESSAGE_ACTIONS[name].fate(latency, usual);
   return { line: `network.deliveries.+={from: ${from}, to: ${to}, kind: ${type}, number: ${number}, ${fate}}`,
     words: `${MESSAGE_ACTIONS[name].words} ${type} from ${from} to ${to}`, at, message: `${type} ${number} of ${from} to ${to}` };
+}
+
+// Returns whether a change is about a message that a later change is about too. A message has only one fate.
+function isSuperseded(change, changes) {
+  return change.message !== undefined && changes.findLast(other => other.message === change.message) !== change;
+}
+
+// Returns changes as the text that the engine takes.
+function linesOf(changes) {
+  return changes.filter(change => !isSuperseded(change, changes)).map(change => change.line).join("\n");
 }
 
 // Returns the change for an operation that a client is asked for. Its function and arguments are those of the scenario's language.

@@ -21,7 +21,8 @@ const COMMANDS = {
   forward: () => play.move(1),
   slower: () => play.changeSpeed(-1),
   faster: () => play.changeSpeed(1),
-  undo: () => play.takeBack(),
+  undo: () => play.history.undo(),
+  stop: () => engine.cancel(),
   seed: () => play.set("seed", String(1 + Number(BigInt(play.run.result.seed) % 1000n)), "another seed"),
   violation: () => {
     const broken = play.run.result.checks.find(check => check.verdict === "fail");
@@ -35,11 +36,9 @@ const COMMANDS = {
       play.report("This link works on this computer only. For others, put the page on a web server (orrery play --out DIR writes a folder for it), or send the saved YAML.");
     }
   },
-  edit: () => edit(true),
-  cancel: () => edit(false),
-  apply: async () => {
-    if (await play.load({ scenario: byId("editor").value })) edit(false);
-  },
+  edit: () => play.editor.show(true),
+  cancel: () => play.editor.cancel(),
+  apply: () => play.editor.apply(),
   reset: () => play.lessons.current ? play.lessons.reset() : play.replace([]),
   several: event => {
     play.several = !play.several;
@@ -58,21 +57,14 @@ async function confirm(event, copied) {
   setTimeout(() => { button.textContent = label; }, 1500);
 }
 
-function edit(isEditing) {
-  byId("editor").hidden = byId("editing").hidden = !isEditing;
-  byId("scenario").hidden = byId("reading").hidden = isEditing;
-  byId(isEditing ? "editor-problem" : "top-problem").append(byId("problem")); // Errors are shown where they are made.
-  if (isEditing) {
-    byId("editor").value = play.run.scenario;
-    byId("editor").focus();
-  } else {
-    play.report("");
-  }
-}
-
 for (const button of document.querySelectorAll("[data-do]")) {
   button.addEventListener("click", event => COMMANDS[button.getAttribute("data-do")](event));
 }
+
+// A button that keeps the focus after a click would take the next Space, which is meant to play or pause.
+document.addEventListener("click", event => {
+  if (event.detail > 0) /** @type {Element} */ (event.target).closest("button")?.blur();
+});
 
 byId("function").addEventListener("change", () => play.panel.drawArguments());
 byId("function").addEventListener("keydown", event => {
@@ -129,9 +121,12 @@ async function begin() {
     const { orrery } = play.run.result;
     if (game.version && game.version !== orrery) play.report(`This link was made with Orrery ${game.version}, and this page has ${orrery}: the run may differ.`);
     if (!isCalm()) play.play(game.at === undefined);
+  } else {
+    const problem = byId("problem").textContent;
+    await play.lessons.begin();
+    play.report(`${problem}\nThe page shows the lessons instead.`);
   }
   if (isDamaged) play.report("The link is damaged, so this is the page's own scenario.");
   document.body.classList.remove("starting");
 }
-addEventListener("hashchange", () => location.reload()); // Another link was put into the address.
 begin();

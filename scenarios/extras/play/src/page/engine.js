@@ -68,6 +68,15 @@ class Engine {
     });
   }
 
+  // Ends all calls. A worker cannot be interrupted, so another one replaces it.
+  cancel() {
+    const calls = [...this.calls.values()];
+    if (calls.every(call => call.isLoading)) return;
+    this.calls.clear();
+    calls.forEach(call => call.reject(new Error("The run was cancelled.")));
+    this.ready = this.start();
+  }
+
   // Calls an exported method.
   async call(method, ...parameters) {
     await this.ready;

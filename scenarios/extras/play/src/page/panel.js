@@ -15,6 +15,7 @@ class Panel {
     this.drawChecks(run);
     this.drawScenario(run);
     this.drawChanges(run);
+    this.drawBugs();
     this.drawParting(parting);
     this.drawSelection();
   }
@@ -36,11 +37,18 @@ class Panel {
       byId("about").textContent = "";
     }
     for (const [name, action] of Object.entries(SERVER_ACTIONS)) {
-      const button = /** @type {HTMLButtonElement} */ (byId("act-" + name));
-      button.disabled = action.one && nodes.length > 1;
-      button.hidden = action.role !== undefined && !(nodes.every(node => this.run.servers.includes(node)) && this.run.hasRole(action.role));
+      byId("act-" + name).hidden = action.role !== undefined && !(nodes.every(node => this.run.servers.includes(node)) && this.run.hasRole(action.role));
     }
     this.fieldsKey = null;
+  }
+
+  // Disables the actions that cannot work at this moment, and says why if none can.
+  drawActions() {
+    const { play } = this, nodes = [...play.selected];
+    if (nodes.length === 0) return;
+    for (const name of Object.keys(SERVER_ACTIONS)) byId(`act-${name}`).disabled = play.obstacle(name, nodes) !== "";
+    byId("send").disabled = play.time >= this.run.end;
+    setText(byId("about"), play.obstacle("cut", nodes));
   }
 
   // Offers the operations that clients can be asked for, each with example arguments.
@@ -118,36 +126,40 @@ class Panel {
 
   // --- the checks ---
 
+  // The thresholds and the expected failure of a lesson are its goal, which has its own place.
   drawChecks(run) {
-    this.checks = run.result.checks.map(check => {
-      const item = make("li", "", { title: check.notExercised ? `not exercised: ${check.notExercised}` : this.play.named(run.nameCommands(check.message)) });
+    const { result } = run, isLesson = this.play.lessons.current !== null;
+    const limits = (isLesson ? [] : result.thresholds).map(one => ({ ...one, name: `${one.name} ${one.limit}`, message: `the value is ${one.value}` }));
+    this.checks = [...result.checks, ...limits].map(check => {
+      const message = this.play.named(run.nameCommands(check.message));
+      const item = make("li", "", { title: check.notExercised ? `not exercised: ${check.notExercised}` : message });
       item.append(make("span", "", { class: "sign" }), make("span", check.name));
-      return { ...check, item, when: check.verdict === "fail" ? check.at ?? run.end : run.end };
+      return { ...check, message, item, when: check.verdict === "fail" ? check.at ?? run.end : run.end };
     });
     byId("checks").replaceChildren(...this.checks.map(check => check.item));
-    byId("broken").hidden = !this.checks.some(check => check.verdict === "fail"); // Here, so that nothing moves at the moment of the violation.
+    const hasFailed = this.checks.some(isFailed), isOpen = !hasFailed && !result.expected && this.play.lessons.hasGoal(run);
+    const [tone, words] = isOpen ? ["", "goal not reached"]
+      : result.expected ? [result.verdict, result.verdict === "pass" ? "✓ pass" : "✗ expected failure"]
+        : result.verdict === "inconclusive" ? ["", "? inconclusive"] : ["fail", "✗ fail"];
+    byId("verdict").className = "badge " + tone;
+    byId("verdict").textContent = words;
+    byId("broken").hidden = !hasFailed && (result.expected || isOpen); // Here, so that nothing moves at the moment of the violation.
   }
 
   // A check is green until the moment that breaks it.
   drawVerdicts(time) {
-    const broken = this.checks.filter(check => check.verdict === "fail" && time >= check.when);
+    const failed = this.checks.filter(isFailed).sort((one, other) => one.when - other.when);
+    const broken = failed.filter(check => time >= Math.min(check.when, this.run.end) || check.limit);
     for (const check of this.checks) {
-      const state = broken.includes(check) ? "fail" : check.notExercised ? "idle" : check.verdict === "inconclusive" && time >= this.run.end ? "unknown" : "pass";
+      const state = broken.includes(check) ? "fail" : check.notExercised ? "idle" : check.verdict === "inconclusive" ? "unknown" : "pass";
       if (check.item.className === state) continue;
       check.item.className = state;
       check.item.firstChild.textContent = { fail: "✗", unknown: "?", idle: "–", pass: "✓" }[state];
     }
-    const later = this.checks.find(check => check.verdict === "fail" && time < check.when);
-    const passed = this.checks.filter(check => check.verdict === "pass" && !check.notExercised);
-    const text = broken.length ? `✗ ${broken[0].name}` : later ? "✓ so far" : `✓ ${passed.length} checks hold`;
-    const verdict = byId("verdict");
-    if (verdict.textContent !== text) {
-      verdict.textContent = text;
-      verdict.className = "badge " + (broken.length ? "fail" : "pass");
-      byId("broken").classList.toggle("later", broken.length === 0);
-      byId("broken").textContent = broken.length ? `${broken[0].name} is violated: ${this.play.named(this.run.nameCommands(broken[0].message.split("\n", 1)[0]))}`
-        : later ? `${later.name} will be violated at ${(later.when / 1e9).toFixed(2)} s. Press V to go there.` : "";
-    }
+    const [first] = failed;
+    byId("broken").classList.toggle("later", !broken.includes(first));
+    setText(byId("broken"), !first ? this.run.result.words : broken.includes(first) ? `${first.name} is violated: ${first.message.split("\n", 1)[0]}`
+      : `${first.name} will be violated at ${(first.when / 1e9).toFixed(2)} s. Press V to go there.`);
   }
 
   // --- the scenario and its changes ---
@@ -161,16 +173,15 @@ class Panel {
     const { changes } = this.play;
     const unmet = run.result.neverFired;
     byId("no-changes").hidden = changes.length > 0;
-    byId("reset").hidden = changes.length === 0;
-    if (!changes.some(change => change.setting === "system.options.mutant")) byId("bug").value = this.ownBug();
-    this.play.search.draw();
-    byId("changes").replaceChildren(...changes.map((change, index) => {
+    byId("reset").hidden = changes.length === 0 && !this.play.lessons.isEdited();
+    byId("changes").replaceChildren(...changes.map(change => {
       const item = make("li", "");
-      const missed = change.message && unmet.some(words => words.includes(change.message)) ? "this message is no longer sent"
-        : change.at > run.end ? "the run ends before this change" : "";
+      const missed = isSuperseded(change, changes) ? ""
+        : change.message && unmet.some(words => words.includes(change.message)) ? "this message is no longer sent"
+          : change.at > run.end ? "the run ends before this change" : "";
       const text = change.words.replace(/^.*?(?=, (?:key|value) |$)/, start => this.play.named(start)); // The reader's own arguments stay as typed.
       const undo = make("button", "×", { type: "button", class: "undo", "aria-label": `Undo: ${text}`, title: "Undo" });
-      undo.addEventListener("click", () => this.play.takeBack(index));
+      undo.addEventListener("click", () => this.play.takeBack(change));
       const words = make("button", text, { type: "button", class: "event" });
       words.addEventListener("click", () => this.play.seek(change.at ?? 0));
       item.append(make("time", change.at === undefined ? "" : seconds(change.at)), words, undo);
@@ -188,10 +199,9 @@ class Panel {
     const { bugs } = this.play.facts;
     const change = this.play.changes.find(one => one.setting === "system.options.mutant");
     const planted = change ? change.line.split("=")[1].replace(/^none$/, "") : this.ownBug();
-    const finder = code => this.play.search.finds.has(code) ? `; found by ${this.play.search.finds.get(code).name}` : "";
     byId("bugs").hidden = bugs.length === 0;
     byId("bug").replaceChildren(make("option", "none", { value: "" }),
-      ...bugs.map(bug => make("option", `${bug.description} (breaks ${bug.breaks}${finder(bug.code)})`, { value: bug.code })));
+      ...bugs.map(bug => make("option", `${bug.description} (breaks ${bug.breaks})`, { value: bug.code })));
     byId("bug").value = planted;
     this.play.search.draw();
   }

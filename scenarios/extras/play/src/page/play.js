@@ -13,23 +13,23 @@ class Play {
     this.several = false; // Whether each further node is added to the selected ones.
     this.hasShortNames = false; // Lessons and figures use the names of the articles. Other scenarios keep the names that `orrery run` prints.
     this.ticket = 0;
+    this.history = new GameHistory(game => game.scenario === this.scenario ? this.replace(game.changes) : this.load(game));
     this.cluster = new Cluster(byId("cluster"), this);
     this.lanes = new Lanes(byId("lanes"), byId("scrub"), this);
     this.panel = new Panel(this);
+    this.editor = new Editor(this);
     this.lessons = new Lessons(byId("lesson-texts").textContent, this);
-    this.search = new BugSearch(byId("find"), byId("first-finds").textContent, this);
+    this.search = new BugSearch(byId("find"), this);
   }
 
-  // Begins with a scenario. Returns false, and reports its errors, if it is invalid.
-  async load({ scenario, changes = [], at = undefined, hasShortNames = false }) {
+  // Begins with a scenario, which may be an edited lesson. Returns true on success, and otherwise the result of compute.
+  async load({ scenario, changes = [], at = undefined, hasShortNames = false, lesson = undefined }) {
     const original = await this.compute(scenario, []);
     const run = original && changes.length > 0 ? await this.compute(scenario, changes) : original;
-    if (!run) return false;
-    const facts = JSON.parse((await this.engine.call("facts", scenario)).result);
+    if (!run) return run;
     this.scenario = scenario;
-    this.facts = facts;
+    this.lessons.choose(lesson);
     this.hasShortNames = hasShortNames;
-    this.changes = changes;
     this.original = original.scenario;
     this.message = null;
     this.speed = null;
@@ -37,7 +37,6 @@ class Play {
     this.selected.clear();
     this.show(run);
     if (at === undefined) this.seek(this.beginning());
-    this.panel.drawBugs();
     this.panel.drawFunctions();
     await this.keep();
     return true;
@@ -45,15 +44,18 @@ class Play {
 
   // Runs a scenario with changes. Returns null, and reports its errors, if it is invalid; undefined if a later call has replaced this one.
   async compute(scenario, changes) {
+    if (document.body.classList.contains("busy") || this.search.isRunning) this.engine.cancel();
     const ticket = ++this.ticket;
     const waiting = setTimeout(() => document.body.classList.add("busy"), 250);
     try {
-      const { result, trace } = await this.engine.call("run", scenario, changes.map(change => change.line).join("\n"));
+      const { result, trace } = await this.engine.call("run", scenario, linesOf(changes));
+      const [text, isValid] = result.split("\0");
+      const facts = isValid && JSON.parse((await this.engine.call("facts", text)).result);
       if (ticket !== this.ticket) return undefined;
-      const isValid = result.includes("\0");
       this.report(isValid ? "" : result);
-      return isValid ? new Run(result, trace) : null;
+      return isValid ? Object.assign(new Run(result, trace), { facts, changes }) : null;
     } catch (failure) {
+      if (ticket !== this.ticket) return undefined;
       this.report(failure.message);
       return null;
     } finally {
@@ -67,6 +69,8 @@ class Play {
     const index = before ? run.partsFrom(before) : -1;
     const parting = index < 0 ? null : { before, index, at: (run.events[index] ?? before.events[index]).t };
     this.run = run;
+    this.facts = run.facts;
+    this.changes = run.changes;
     this.time = Math.min(this.time, run.end);
     if (this.message) this.message = run.messages.find(({ id }) => id === this.message.id) ?? null;
     // A usual message takes about half a second.
@@ -75,6 +79,7 @@ class Play {
     this.lanes.arrange(run, parting);
     this.panel.arrange(run, parting);
     this.lessons.draw(run);
+    this.editor.show(false);
     byId("name").textContent = spelled(run.result.scenario, true);
     byId("description").textContent = run.result.description;
     byId("short-names").hidden = !this.hasShortNames;
@@ -120,6 +125,7 @@ class Play {
     this.panel.drawVerdicts(this.time);
     this.panel.drawStory(count);
     this.panel.drawFields(state);
+    this.panel.drawActions();
     byId("now").textContent = seconds(this.time) + " s";
   }
 
@@ -209,10 +215,21 @@ class Play {
     this.selectMessage(flying[(flying.findIndex(({ id }) => id === this.message?.id) + 1) % flying.length]);
   }
 
+  // Returns why an action cannot work at this moment; empty if it can.
+  obstacle(name, nodes) {
+    const action = SERVER_ACTIONS[name], state = this.run.after(this.run.countAt(this.time));
+    if (this.time >= this.run.end) return "The run has ended. Go back in time to change it.";
+    if (Math.ceil(this.time / 1e6) * 1e6 > this.facts.faultsUntil) return `No fault can start after ${seconds(this.facts.faultsUntil)} s. Go back in time.`;
+    if (action.one && nodes.length > 1) return "Select only one server.";
+    if (!action.whileDown && nodes.every(node => state.role(node) === "down")) return "Select a node that is running.";
+    return name === "expire" && !state.timers.has(nodes[0]) ? "This node has no timer." : "";
+  }
+
   act(name, nodes = [...this.selected]) {
-    if (nodes.length === 0 || byId("act-" + name).hidden || SERVER_ACTIONS[name].one && nodes.length > 1) return;
+    if (nodes.length === 0 || byId("act-" + name).hidden) return;
+    this.report(this.obstacle(name, nodes));
+    if (!byId("problem").hidden) return;
     const timer = this.run.after(this.run.countAt(this.time)).timers.get(nodes[0])?.timer;
-    if (name === "expire" && !timer) return;
     this.change(serverChange(name, nodes, this.time, { length: byId("length").value, timer }));
   }
 
@@ -250,33 +267,34 @@ class Play {
     if (await this.replace([...this.changes, change]) && this.paused && !isCalm()) this.play(true);
   }
 
-  takeBack(index = this.changes.length - 1) {
-    return index < 0 ? true : this.replace(this.changes.filter((_, other) => other !== index));
+  takeBack(change) {
+    return this.replace(this.changes.filter(other => other !== change));
   }
 
   // Runs the scenario with other changes. Keeps the present ones if it is invalid with them.
   async replace(changes) {
-    const before = this.changes;
     this.changes = changes;
     const run = await this.compute(this.scenario, changes);
     if (run) {
       this.show(run, this.run);
       await this.keep();
-    } else if (run === null && this.changes === changes) {
-      this.changes = before;
+    } else if (run === null) {
+      this.changes = this.run.changes;
+      this.panel.drawBugs();
     }
-    return run !== null;
+    return Boolean(run);
   }
 
-  // Keeps the game for its lesson, and in the page's address, where it survives a reload.
+  // Keeps the game for its lesson, and in the browser's history.
   async keep() {
     const game = this.game();
     this.lessons.keep(game);
-    history.replaceState(null, "", await toLink(game));
+    await this.history.keep(game);
   }
 
   game() {
-    return { version: this.run.result.orrery, scenario: this.scenario, changes: this.changes, at: Math.round(this.time), hasShortNames: this.hasShortNames };
+    return { version: this.run.result.orrery, scenario: this.scenario, changes: this.changes, at: Math.round(this.time), hasShortNames: this.hasShortNames,
+      lesson: this.lessons.current?.name };
   }
 }
 

@@ -1,6 +1,7 @@
 # hint: S3 is the only lock server that both clients can reach. What if its clock jumps ahead while a client holds the lock?
 # explanation: Both majorities include S3. If its clock jumps ahead, it expires the first client's lease early and grants a new lease, so each client counts three of five.
 # explanation: Redlock is safe only while every server keeps its leases for their full duration.
+# cause: clock-jump server
 # read: Martin Kleppmann, How to do distributed locking, 2016
 # solution: set the clock of n3 10 s ahead | faults.+={clock-jump: {target: {nodes: [n3]}, by: 10s}, at: 1s}
 name: clocks-lie

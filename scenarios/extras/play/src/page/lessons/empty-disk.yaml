@@ -1,5 +1,7 @@
 # hint: Select a server, and wipe its disk.
 # explanation: The server restarted with an empty disk, but each of its keys had two more replicas on the ring. It fetched its key ranges from those replicas.
+# cause: wipe server
+# nodes: 1..1
 # read: DeCandia et al., Dynamo: Amazon's Highly Available Key-value Store, 2007, §4.7
 # solution: wipe the disk of n3, back after 1 s | faults.+={kill: {target: {nodes: [n3]}, restart-after: 1s, disk: wipe}, at: 2s}
 name: empty-disk

@@ -1,6 +1,7 @@
 # hint: The blue client holds the lock. Pause it until its lease expires and another client gets the lock.
 # explanation: The holder's lease expired without the holder noticing, and the lock server granted the lock to another client. The first client then carried on,
 # explanation: and the storage accepted its stale write. The next lesson prevents this with fencing tokens.
+# cause: pause client
 # read: Martin Kleppmann, How to do distributed locking, 2016
 # solution: pause c1 for 3 s | faults.+={pause: {target: {nodes: [c1]}}, at: 300ms, for: 3s}
 name: expired-lease

@@ -1,6 +1,7 @@
 # hint: Two of three replicas are a majority. Isolate S3, so that it misses some values. Then wipe the disk of S2, and isolate S1, the last replica that has them.
 # explanation: Paxos is safe because any two majorities share a replica that remembers what it accepted. Here, that replica had lost its disk,
 # explanation: so a new majority chose a different value for a slot that was already decided.
+# cause: kill server, pause server, partition server, wipe server
 # read: Michael et al., Recovering Shared Objects Without Stable Storage, 2017
 # solution: isolate n3 for 2 s | faults.+={partition: {target: {nodes: [n3]}}, at: 1500ms, for: 2s}
 # solution: wipe the disk of n2, back after 0.5 s | faults.+={kill: {target: {nodes: [n2]}, restart-after: 500ms, disk: wipe}, at: 3s}

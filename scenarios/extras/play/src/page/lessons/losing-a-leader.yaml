@@ -1,6 +1,7 @@
 # hint: The leader is blue. Select it, kill it, and let the others run for a second or two.
 # explanation: Heartbeats from the leader keep resetting the followers' election timers. When the heartbeats stop, a timer expires.
 # explanation: That server starts a new term, and becomes the leader if a majority votes for it.
+# cause: kill server, pause server, partition server
 # read: Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, §5.2
 # solution: kill n2, back after 2 s | faults.+={kill: {target: {nodes: [n2]}, restart-after: 2s}, at: 2s}
 name: losing-a-leader

@@ -2,6 +2,8 @@
 # explanation: Without a majority, Raft can neither elect a leader nor commit an entry. The remaining servers cannot know whether the others have crashed
 # explanation: or are accepting writes behind a partition, so they stop responding rather than risk a split brain.
 # faults last: the rest of the run
+# cause: kill server, pause server, partition server
+# nodes: 3..5
 # read: Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, §5.3
 # solution: kill n1, n2 and n3 | faults.+={kill: {target: {nodes: [n1, n2, n3]}}, at: 2s}
 name: no-majority

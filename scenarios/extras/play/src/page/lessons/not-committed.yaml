@@ -1,6 +1,7 @@
 # hint: Isolate the leader. Clients can still write to it, but it cannot reach a majority. Then let the partition heal.
 # explanation: An old leader appended entries that never reached a majority. The new leader's log takes precedence, so those entries were overwritten.
 # explanation: Raft broke no guarantee, because it had not acknowledged them to any client.
+# cause: kill server, pause server, partition server
 # read: Ongaro and Ousterhout, In Search of an Understandable Consensus Algorithm, §5.3 and Fig. 7
 # solution: isolate n5 for 4 s | faults.+={partition: {target: {nodes: [n5]}}, at: 2500ms, for: 4s}
 name: not-committed

@@ -1,6 +1,7 @@
 # hint: An isolated leader does not know that it has been replaced, and clients can still reach it.
 # explanation: A deposed leader kept serving reads while the new leader accepted writes. For linearizable reads, a leader must first confirm with a majority
 # explanation: that it is still the leader.
+# cause: pause server, partition server
 # read: Kyle Kingsbury, Jepsen: etcd and Consul, 2014
 # solution: isolate n3 for 5 s | faults.+={partition: {target: {nodes: [n3]}}, at: 2s, for: 5s}
 name: stale-read

@@ -15,6 +15,7 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.source.InputFile;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SystemProvider;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
         },
         exitCodeList = {
             " 0:the page was written, and opened if there is a browser",
-            " 2:the scenario is invalid, the run does not exist, or the page cannot be written"
+            " 2:the scenario is invalid or cannot run in a browser, the run does not exist, or the page cannot be written"
         },
         footer = {
             "%nExamples:%n",
@@ -91,13 +92,13 @@ final class PlayCommand extends Subcommand {
     int execute() throws FolderException {
         Path site = scenario == null ? out : null;
         checkUrl(site != null);
+        String text = scenario == null ? null : text(scenario);
         PlayPage page = PlayPage.find();
         if (page == null) {
             throw new UsageException(
                     "this build does not include the playground; use a release archive, or run scenarios/orrery in a"
                             + " clone");
         }
-        String text = scenario == null ? null : text(scenario);
         Path target = out == null ? Path.of(DEFAULT_PAGE) : out.resolve("index.html");
         if (site == null) {
             page.write(target, text, at);
@@ -131,9 +132,9 @@ final class PlayCommand extends Subcommand {
         }
         Subject subject = override.scenario(word).subject();
         requirePlayable(subject);
-        return seed == null
-                ? subject.text()
-                : ScenarioWriter.write(subject.scenario().withSeed(seed));
+        // The written form includes the content of data files, which a browser cannot open.
+        return ScenarioWriter.write(
+                seed == null ? subject.scenario() : subject.scenario().withSeed(seed));
     }
 
     /**
@@ -148,10 +149,12 @@ final class PlayCommand extends Subcommand {
         return InputFile.read(plan) + run.subject().scenario().defaults().comment();
     }
 
-    private void requirePlayable(Subject subject) {
-        if (subject.scenario().system().provider() instanceof LoadBalancer) {
+    /** Rejects all but the simulated algorithms. The page omits the load balancer, to keep its download small. */
+    private static void requirePlayable(Subject subject) {
+        SystemProvider system = subject.scenario().system().provider();
+        if (system instanceof LoadBalancer || !system.getClass().getName().startsWith("dev.orrery.algorithms.")) {
             throw new UsageException(
-                    "the playground does not include load-balancer; use `orrery run` and open its report");
+                    "the playground does not include " + system.name() + "; use `orrery run` and open its report");
         }
     }
 }

@@ -112,6 +112,34 @@ final class LauncherTest {
     }
 
     @Test
+    void longBuildShowsProgress() throws Exception {
+        Path root = launcher.resolveSibling("..").normalize();
+        Path tools = Files.createDirectories(folder.resolve("tools"));
+        // The build ends during the second pause of the progress display, which skips its first pause.
+        executable(
+                tools.resolve("sleep"),
+                "#!/bin/sh\n[ -f \"$0.once\" ] || exec touch \"$0.once\"\ntouch \"$0.twice\"\nexec /bin/sleep 5\n");
+        executable(
+                tools.resolve("mvn"),
+                "#!/bin/sh\nfor _ in $(seq 300); do [ -f \"${0%mvn}sleep.twice\" ] || /bin/sleep 0.1; done\n");
+        executable(folder.resolve("jdk/bin/javac"), STAND_IN);
+        Path pom = Files.copy(ProjectFiles.root().resolve("pom.xml"), root.resolve("pom.xml"));
+        Files.setLastModifiedTime(pom, FileTime.from(Instant.now().plusSeconds(3_600)));
+
+        String err = start(
+                        List.of(launcher.toString()),
+                        Map.of(
+                                "PATH",
+                                tools + File.pathSeparator + System.getenv("PATH"),
+                                "XDG_CACHE_HOME",
+                                newCache()))
+                .err();
+        assertEquals(
+                List.of("orrery: still building after 20 s ...", "orrery: built"),
+                err.lines().skip(1).toList());
+    }
+
+    @Test
     void changeInAnyModuleCausesABuild() throws Exception {
         Path root = launcher.resolveSibling("..").normalize();
         Path tools = Files.createDirectories(folder.resolve("tools"));

@@ -163,11 +163,13 @@ class PageTest {
     void changesCanBeTakenBack() {
         String before = page.text("play.run.result.digest");
         page.press("2");
-        page.change(() -> page.press("k"));
         page.change(() -> page.press("p"));
+        page.change(() -> page.press("c"));
         page.change(() -> page.click("#changes li:first-child .undo"));
         assertEquals(1, page.value("play.changes.length").asInt());
         page.change(() -> page.press("z"));
+        assertEquals(2, page.value("play.changes.length").asInt());
+        page.change(() -> page.click("#reset"));
         assertEquals(before, page.text("play.run.result.digest"));
     }
 
@@ -216,9 +218,11 @@ class PageTest {
         page.value("play.lessons.solve()");
         page.value("play.play(false)");
         page.press("Home");
-        assertFalse(page.text("byId('verdict').className").contains("fail"));
+        assertEquals(
+                0,
+                page.value("document.querySelectorAll('#checks .fail').length").asInt());
         page.press("v");
-        assertTrue(page.text("byId('verdict').className").contains("fail"));
+        assertEquals("✗leader-completeness", page.text("document.querySelector('#checks .fail').textContent"));
         assertFalse(page.value("byId('won').hidden").asBoolean());
     }
 
@@ -300,17 +304,6 @@ class PageTest {
         assertEquals("[[append, 1, a1], [r, 2, null]]", page.text("withStep('[[append, 1, a1]]', 'r')"));
     }
 
-    /** The bug is that a restarted leader resumes its old term, so a run without a crash does not show it. */
-    @Test
-    void searchFindsARunThatShowsAPlantedBug() {
-        page.change(() -> page.value("byId('bug').value = 'R16'; byId('bug').dispatchEvent(new Event('change'))"));
-        page.change(() -> page.click("#find"));
-        assertTrue(page.text("play.run.scenario").contains("mutant: R16"));
-        assertEquals("fail", page.text("play.run.result.verdict"));
-        assertTrue(page.value("play.paused && play.time < play.run.result.checks.find(isFailed).at")
-                .asBoolean());
-    }
-
     @Test
     void searchAddsRandomFaultsToThePresentScenario() {
         page.change(() -> page.value("byId('bug').value = 'R01'; byId('bug').dispatchEvent(new Event('change'))"));
@@ -318,15 +311,11 @@ class PageTest {
         assertEquals("five-servers", page.text("play.run.result.scenario"));
         assertTrue(page.text("play.run.scenario").contains("nemesis:"));
         assertEquals("leader-completeness", page.text("play.run.result.checks.find(isFailed).name"));
-    }
+        assertTrue(page.value("play.paused && play.time < play.run.result.checks.find(isFailed).at")
+                .asBoolean());
 
-    @Test
-    void searchPassesOverARecordedSeedThatNoLongerFails() {
-        page.value("window.record = play.search.finds.get('R01')");
-        page.value("play.search.finds.set('R01', { name: 'campaign/raft-storm', seed: '0x0' })");
-        String seed = page.text("play.search.searchKnown('R01', () => true).then(game => game.changes[0].line)");
-        page.value("play.search.finds.set('R01', record)");
-        assertTrue(seed.matches("seed=[1-9]\\d*"), seed);
+        page.change(() -> page.click("#undo"));
+        assertEquals("system.options.mutant=R01", page.text("linesOf(play.changes)"));
     }
 
     @Test
@@ -335,6 +324,195 @@ class PageTest {
         page.await("byId('found').textContent !== ''");
         assertTrue(page.text("byId('found').textContent").startsWith("No check failed with 20 seeds"));
         assertEquals(0, page.value("play.changes.length").asInt());
+    }
+
+    @Test
+    void searchFindsNoFailureOfFencing() {
+        page.value("play.lessons.reset('why-fencing').then(() => play.search.toggle())");
+
+        assertEquals("why-fencing", page.text("play.run.result.scenario"));
+        assertEquals(0, page.value("play.changes.length").asInt());
+        assertTrue(page.text("byId('found').textContent").startsWith("No check failed"));
+    }
+
+    @Test
+    void badgeIncludesTheThresholds() {
+        load(SCENARIO + "warm-up: 1500ms\nthresholds: {unavailable: \"< 1s\"}\n");
+        assertEquals("badge pass", page.text("byId('verdict').className"));
+        assertTrue(page.value("byId('goal').hidden && byId('broken').hidden").asBoolean());
+
+        page.change(() -> page.value("play.act('kill', ['n1', 'n2', 'n3'])"));
+        assertEquals("badge fail", page.text("byId('verdict').className"));
+        assertTrue(page.text("byId('broken').textContent").startsWith("unavailable < 1s"));
+    }
+
+    @Test
+    void bannerHasTheViolationOfTheRunThatIsShown() {
+        page.value("play.lessons.reset('stale-read')");
+        for (String[] each : new String[][] {{"2e9", "3.12 s"}, {"1e9", "2.19 s"}}) {
+            page.value("play.play(false); play.seek(0); play.replace([serverChange('cut', ['n3'], " + each[0]
+                    + ", { length: '5s' })])");
+            assertTrue(
+                    page.text("byId('broken').textContent").contains(each[1]),
+                    () -> page.text("byId('broken').textContent"));
+        }
+        page.value("play.lessons.reset()");
+    }
+
+    @Test
+    void solutionOfEachLessonIsExplained() {
+        for (var name : page.value("play.lessons.all.slice(1).map(lesson => lesson.name)")) {
+            page.value("play.lessons.reset(" + name + ").then(() => play.lessons.solve())");
+            assertTrue(isExplained(), name::toString);
+            page.value("play.lessons.reset()");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "losing-a-leader, lead, n4, 2e9, ''",
+        "no-majority, cut, c1 c2, 2e9, ''",
+        "clocks-lie, wipe, n3, 1e9, 500ms"
+    })
+    void goalThatWasReachedInAnotherWayIsNotExplained(
+            String lesson, String action, String nodes, String time, String length) {
+        page.value("play.lessons.reset('" + lesson + "').then(() => play.replace([serverChange('" + action + "', '"
+                + nodes + "'.split(' '), " + time + ", { length: '" + length + "' })]))");
+
+        assertFalse(page.value("byId('won').hidden").asBoolean());
+        assertFalse(isExplained());
+        page.value("play.lessons.reset()");
+    }
+
+    private boolean isExplained() {
+        return page.value("byId('explanation').textContent.includes(play.lessons.current.explanation)")
+                .asBoolean();
+    }
+
+    @Test
+    void editedLessonCanBeResetAndTheResetUndone() {
+        page.value("play.lessons.reset('deadlock')");
+        edit("duration: 8s", "duration: 7s");
+        page.change(() -> page.click("[data-do=apply]"));
+        page.change(() -> page.click("#reset"));
+        assertEquals(8e9, page.value("play.run.end").asDouble());
+
+        page.change(() -> page.value("history.back()"));
+        assertEquals(7e9, page.value("play.run.end").asDouble());
+        page.value("play.lessons.reset()");
+    }
+
+    @Test
+    void anotherLessonClosesTheEditorAndBackRestoresItsText() {
+        edit("duration: 6s", "duration: 5s");
+        page.value("play.lessons.reset('deadlock')");
+        assertTrue(page.value("byId('editor').hidden").asBoolean());
+
+        page.change(() -> page.value("history.back()"));
+        page.click("[data-do=edit]");
+        assertTrue(page.text("byId('editor').value").contains("duration: 5s"));
+        page.click("[data-do=cancel]");
+    }
+
+    @Test
+    void longRunCanBeCancelled() {
+        edit("duration: 6s", "duration: 100h");
+        page.click("[data-do=apply]");
+        page.await("document.body.classList.contains('busy')");
+        page.click("[data-do=stop]");
+        page.await("!document.body.classList.contains('busy')");
+        page.click("[data-do=cancel]");
+
+        page.change(() -> page.press("n"));
+        assertEquals(6e9, page.value("play.run.end").asDouble());
+    }
+
+    private void edit(String text, String replacement) {
+        page.click("[data-do=edit]");
+        page.value("byId('editor').value = byId('editor').value.replace('" + text + "', '" + replacement
+                + "'); byId('editor').dispatchEvent(new Event('input'))");
+    }
+
+    private void load(String scenario) {
+        page.value("play.load({ scenario: " + new JsonMapper().writeValueAsString(scenario) + ", at: " + NOW + " })");
+    }
+
+    @Test
+    void laterActionsOnAMessageTakeEffect() {
+        page.press("m");
+        page.change(() -> page.press("h"));
+        page.change(() -> page.press("h"));
+        assertEquals(
+                2,
+                page.value("Math.floor((play.message.fates[0].at - play.message.at) / 1e9)")
+                        .asInt());
+        page.change(() -> page.press("d"));
+
+        assertTrue(page.value("play.message.fates[0].lost").asBoolean());
+        assertEquals(
+                "[3,0]",
+                page.value("['li', 'em'].map(name => byId('changes').querySelectorAll(name).length)")
+                        .toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'heal: {at: 3s, converge-within: 2s}', 3e9, 3.001e9", "'', 5.99e9, 6e9"})
+    void faultThatIsTooLateIsDisabled(String heal, String early, String late) {
+        load(SCENARIO + heal);
+        page.value("play.select('n1'); play.seek(" + late + ")");
+        assertTrue(page.value("byId('act-kill').disabled").asBoolean());
+
+        page.value("play.seek(" + early + ")");
+        page.change(() -> page.click("#act-kill"));
+    }
+
+    @Test
+    void changeThatTheScenarioRejectsIsAPlainSentence() {
+        page.value("play.replace([serverChange('kill', ['n1'], 7e9, {})])");
+
+        assertEquals(
+                "This change is not possible: 7s is not before the end of the run at 6s.",
+                page.text("byId('problem').textContent"));
+        page.value("play.report('')");
+    }
+
+    @Test
+    void spaceAfterAClickPlays() {
+        page.click("[data-node=n2] .body");
+        page.change(() -> page.click("#act-cut"));
+        page.press(" ");
+
+        assertFalse(page.value("play.paused").asBoolean());
+        assertEquals(1, page.value("play.changes.length").asInt());
+    }
+
+    @Test
+    void labelsOfFiveServersDoNotOverlap() {
+        page.resize(1280, 800);
+        load(
+                SCENARIO
+                        + "faults: [{reorder: {percent: 20%, by: 1ms..50ms}, at: 1s}, {corrupt: {percent: 2%}, at: 1s}, {loss: {percent: 2%}, at: 1s}]");
+        String overlaps = page.text("""
+                (() => {
+                  const labels = [...document.querySelectorAll('.node .trouble, .node .term')].map(one => [one.textContent, one.getBoundingClientRect()]);
+                  const meet = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top + 2 < b.bottom && b.top + 2 < a.bottom;
+                  return labels.filter(([, box]) => labels.some(([, other]) => meet(box, other))).map(([text]) => text).join();
+                })()""");
+        page.resize(1400, 1000);
+
+        assertEquals("", overlaps);
+    }
+
+    @Test
+    void phoneShowsTheClusterBeforeTheExplanation() {
+        page.resize(375, 740);
+        page.value("play.lessons.reset('stale-read').then(() => play.lessons.solve()).then(() => scrollTo(0, 0))");
+        int top = page.value("Math.round(byId('cluster').getBoundingClientRect().top)")
+                .asInt();
+        page.value("play.lessons.reset()");
+        page.resize(1400, 1000);
+
+        assertTrue(top < 420, top + " px");
     }
 
     /** In this lesson, n3 and n6 are in both groups. */

@@ -1,30 +1,22 @@
 package dev.orrery.play.build;
 
-import dev.orrery.scenarios.campaign.MutantFamily;
 import java.util.Collection;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.teavm.extension.spi.resources.ResourcesPolicy;
 
-/** The resources that the compiled program keeps: its version, the profiles, and the scenarios that look for planted bugs. */
+/** The resources that the compiled program keeps: its version, the profiles, and the names of the bundled scenarios. */
 public final class EngineResources implements ResourcesPolicy {
     private static final String VERSION = "dev/orrery/scenarios/version/";
     private static final String PROFILES = "dev/orrery/scenarios/language/keys/";
     private static final String LIBRARY = "dev/orrery/scenarios/library/";
 
-    private static final Set<String> NAMES = Stream.concat(
-                    Stream.of(
-                            VERSION + "version.properties",
-                            VERSION + "commit.properties",
-                            LIBRARY + "index.txt",
-                            PROFILES + "products.yaml",
-                            PROFILES + "places.yaml",
-                            PROFILES + "disks.yaml"),
-                    Stream.of(MutantFamily.values())
-                            .flatMap(family -> family.scenarios().stream())
-                            .map(name -> LIBRARY + name + ".yaml"))
-            .collect(Collectors.toUnmodifiableSet());
+    private static final Set<String> NAMES = Set.of(
+            VERSION + "version.properties",
+            VERSION + "commit.properties",
+            LIBRARY + "index.txt",
+            PROFILES + "products.yaml",
+            PROFILES + "places.yaml",
+            PROFILES + "disks.yaml");
 
     static boolean keeps(String name) {
         return NAMES.contains(name);

@@ -1,13 +1,12 @@
 package dev.orrery.play.engine;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.run.Runs;
@@ -16,11 +15,8 @@ import dev.orrery.scenarios.run.observe.Recording;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.typedarrays.Int8Array;
@@ -72,7 +67,10 @@ public final class PlayEngine {
         ScenarioReader.Reading changed =
                 ScenarioReader.read("scenario", text, overrides(before, changes), Catalog.onClassPath());
         if (changed.scenario() == null) {
-            return report(changed);
+            // The reader never sees the lines of the changes, so their positions would not help.
+            return changed.problems().stream()
+                    .map(Problem::message)
+                    .collect(Collectors.joining("; ", "This change is not possible: ", "."));
         }
         String written = ScenarioWriter.write(changed.scenario());
         trace = new ShortTrace();
@@ -138,29 +136,6 @@ public final class PlayEngine {
     @JSExport
     public static String place(String servers, int vnodes, int replicas, String keys) {
         return KeyPlaces.text(servers.split(" ", -1), vnodes, replicas, keys.split(" ", -1));
-    }
-
-    /** Returns the bundled scenarios that look for a planted bug by random faults, each with the bug in it, with a NUL between them. */
-    @JSExport
-    public static String campaign(String bug) {
-        return Stream.of(MutantFamily.values())
-                .filter(family -> family.codes().contains(bug))
-                .flatMap(family -> family.scenarios().stream())
-                .flatMap(name -> planted(name, bug).stream())
-                .collect(Collectors.joining(SEPARATOR));
-    }
-
-    /** Returns a bundled scenario with a bug; empty if its system lacks the decision that the bug is about. */
-    private static Optional<String> planted(String name, String bug) {
-        try (InputStream file = Library.open(name)) {
-            String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-            Overrides mutant = new Overrides(List.of("system.options.mutant=" + bug));
-            return Optional.ofNullable(ScenarioReader.read(name, text, mutant, Catalog.onClassPath())
-                            .scenario())
-                    .map(ScenarioWriter::write);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
     }
 
     /**

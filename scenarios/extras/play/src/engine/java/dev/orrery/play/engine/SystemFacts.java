@@ -7,6 +7,7 @@ import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.language.keys.PlannedOperationKeys;
 import dev.orrery.scenarios.result.RoleRank;
+import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.system.Invocation;
 import dev.orrery.sim.system.Option;
 import dev.orrery.sim.system.SystemProvider;
@@ -30,8 +31,8 @@ final class SystemFacts {
     private SystemFacts() {}
 
     /**
-     * Returns a JSON object with {@code ranks}, which decide how each role is drawn, {@code bugs}, which can be planted, and {@code operations},
-     * examples of those that a client can be asked for.
+     * Returns a JSON object with {@code ranks}, which decide how each role is drawn, {@code bugs}, which can be planted, {@code operations},
+     * examples of those that a client can be asked for, and {@code faultsUntil}, the last nanosecond at which a fault can start.
      */
     static String json(Scenario scenario) {
         SystemProvider system = scenario.system().provider();
@@ -43,6 +44,8 @@ final class SystemFacts {
         json.put(
                 "operations",
                 operations(scenario).stream().map(PlannedOperationKeys::example).toList());
+        Heal heal = scenario.faults().heal();
+        json.put("faultsUntil", heal == null ? scenario.duration() - 1 : heal.at());
         return JsonText.lines(json);
     }
 

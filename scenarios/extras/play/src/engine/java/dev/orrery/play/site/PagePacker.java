@@ -31,7 +31,6 @@ public final class PagePacker {
                 "style", StyleSheet.text() + Bundle.text("reports/page/page.css") + Bundle.text(PAGE + "play.css"),
                 "version", Version.current().stamp(),
                 "lessons", lessons(),
-                "first-finds", Bundle.text(PAGE + "first-finds.txt"),
                 "engine-scripts", engine.workerScripts(),
                 "engine-module", engine.module(),
                 "old-browsers", engine.addressForOldBrowsers(),
