@@ -9,13 +9,14 @@ class Comparison {
   // Reads the report of another run, and shows the first event that differs.
   async open(file) {
     const run = readRun(new DOMParser().parseFromString(await file.text(), "text/html"));
+    await this.show(0);
+    this.runs.length = 1;
     if (!run) return this.say(`${file.name} is not a report with a trace: run the scenario with --trace.`);
     this.runs = [this.runs[0], run];
     const difference = await firstDifference(...this.runs.map(one => new Trace(one.index, one.texts)));
     if (!difference) return this.say(`${file.name} has the same events.`);
     const [here, there] = difference.events.map((event, number) => event
       ? this.words(number, event) + detail(event, difference.events[1 - number]) : "the run has ended");
-    await this.show(0);
     this.say(make("b", {}, `The runs are identical until ${positionText(difference.events[0] ?? difference.events[1])}.`), ` Next in this run: ${here}; in the other: ${there}. `,
       this.button());
     return this.viewer.go(Math.min(difference.id, this.viewer.trace.last), { centered: true });
@@ -49,9 +50,10 @@ class Comparison {
     if (number === this.shown) return;
     this.shown = number;
     byId("stage").classList.toggle("other", number === 1);
+    byId("link").disabled = number === 1; // The address of the other report is unknown.
     if (byId("blink")) byId("blink").textContent = number === 1 ? "Back to this run (B)" : "Show the other run (B)";
     this.viewer.load(this.runs[number]);
-    await this.viewer.go(selected.i);
+    await this.viewer.go(selected?.i ?? 0);
   }
 }
 
@@ -61,6 +63,9 @@ function readRun(page) {
   return source && {
     index: JSON.parse(source.textContent),
     texts: Array.from(page.querySelectorAll("script.trace"), block => block.textContent),
+    // The last command in the header reproduces the run.
+    command: Array.from(page.querySelectorAll("#verdict pre.command")).pop().textContent,
+    isOfThisPage: page === document,
   };
 }
 

@@ -1,7 +1,6 @@
 // Buttons, keys, the pointer, and links to the state of the viewer.
-function control(viewer) {
+function control(viewer, comparison) {
   const { canvas } = viewer;
-  const comparison = new Comparison(viewer);
   let playing = null;
 
   const play = () => {
@@ -22,9 +21,9 @@ function control(viewer) {
     previous: () => viewer.step(-1),
     next: () => viewer.step(1),
     play,
-    command: () => copy(reproduceCommand(), button("command")),
-    playing: () => copy(playCommand(reproduceCommand(), viewer.selected.t), button("playing")),
-    link: () => copy(location.href.split("#")[0] + permalink(viewer), button("link")),
+    command: () => copy(viewer.run.command, button("command")),
+    playing: () => copy(playCommand(viewer.run, viewer.selected.t), button("playing")),
+    link: () => viewer.run.isOfThisPage && copy(location.href.split("#")[0] + permalink(viewer), button("link")),
     mermaid: () => copy(mermaid(viewer.view, viewer.index.nodes, viewer.words), button("mermaid")),
     help: () => byId("help").showModal(),
     compare: () => byId("other").click(),
@@ -51,8 +50,9 @@ function control(viewer) {
     const isInSight = box.top < innerHeight * 0.6 && box.bottom > innerHeight * 0.3;
     const isTyping = event.target instanceof Element && event.target.matches("input:not([type=checkbox]), select, textarea");
     const isPressing = event.target instanceof Element && event.target.matches("button, a, input, summary") && (event.key === " " || event.key === "Enter");
+    const isScrolling = /^(Arrow.*|Home|End| )$/.test(event.key) && !byId("stage").contains(document.activeElement);
     if (event.key === "Escape" && isTyping) canvas.focus();
-    if (!isInSight || isTyping || isPressing || byId("help").open || event.ctrlKey || event.metaKey || event.altKey || !keys[event.key]) return;
+    if (!isInSight || isScrolling || isTyping || isPressing || byId("help").open || event.ctrlKey || event.metaKey || event.altKey || !keys[event.key]) return;
     event.preventDefault();
     keys[event.key](event);
   });
@@ -121,14 +121,9 @@ async function follow(viewer, hash) {
 }
 
 // Returns the command that opens a run in the browser at a moment, in place of the one that reproduces it. It names the folder of this page,
-// which has the executed faults; a served page does not know its folder.
-function playCommand(reproduce, time) {
+// which has the executed faults. The folder of a served page or of a compared run is unknown.
+function playCommand({ command, isOfThisPage }, time) {
   const at = ` --at ${(time / 1e9).toFixed(3)}s`;
-  const folder = decodeURIComponent(location.pathname).replace(/\/[^/]*$/, "");
-  return location.protocol === "file:" ? `${reproduce.split(" run ")[0]} play '${folder}'${at}` : reproduce.replace(" run ", " play ") + at;
-}
-
-// Returns the command that reproduces the run, which is the last command in the header.
-function reproduceCommand() {
-  return Array.from(document.querySelectorAll("#verdict pre.command")).pop().textContent;
+  const folder = decodeURIComponent(location.pathname).replace(/\/[^/]*$/, "").replaceAll("'", "'\\''");
+  return isOfThisPage && location.protocol === "file:" ? `${command.split(" run ")[0]} play '${folder}'${at}` : command.replace(" run ", " play ") + at;
 }

@@ -5,7 +5,9 @@ class Filter {
   // The number of steps up to which a run is shown whole.
   static SMALL = 500;
 
-  constructor(index) {
+  // Takes a function that returns the texts which the viewer shows for a step.
+  constructor(index, textsOf) {
+    this.textsOf = textsOf;
     const all = Object.values(index.messages).reduce((sum, sent) => sum + sent, 0);
     this.frequent = new Set(Object.keys(index.messages).filter(type => index.messages[type] > all * Filter.ROUTINE));
     this.clients = new Set(index.clients);
@@ -20,12 +22,10 @@ class Filter {
   set({ routine = this.isSmall, clients = true, text = "", node = "", past = null }) {
     this.chosen = { routine, clients, text, node, past };
     try {
-      this.pattern = text ? new RegExp(text, "i") : null;
+      this.pattern = new RegExp(text, "i");
     } catch (unfinished) {
-      this.pattern = new RegExp(text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"), "i");
+      this.pattern = null;
     }
-    // Only blocks that contain a word need to be unpacked. This does not hold for text with spaces: its parts may be apart in a block.
-    this.isWord = /^[\w.:-]+$/.test(text);
     this.version = (this.version ?? 0) + 1;
   }
 
@@ -33,11 +33,6 @@ class Filter {
   shown(trace, number) {
     const block = trace.blocks[number];
     if (block.version === this.version && block.none) return [];
-    if (this.isWord && !block.steps && !this.mayMatch(trace, number)) {
-      if (this.mayMatch(trace, number) === undefined) return null;
-      Object.assign(block, { version: this.version, none: true });
-      return [];
-    }
     const steps = trace.steps(number);
     if (!steps) return null;
     if (block.version !== this.version || block.shownOf !== steps) {
@@ -50,21 +45,22 @@ class Filter {
     return block.shown;
   }
 
-  // The type of a received message is stored with its sending, which may be in the block before.
-  mayMatch(trace, number) {
-    const before = number > 0 ? trace.matches(number - 1, this.pattern) : false;
-    const here = trace.matches(number, this.pattern);
-    return here || before || (here === undefined || before === undefined ? undefined : false);
-  }
-
   shows(step, trace) {
-    const { routine, clients, node, past } = this.chosen;
+    const { routine, clients, text, node, past } = this.chosen;
     if (past && !past.has(step)) return false;
     if (past?.kind === "chain") return true;
     if (node && step.node !== node && !step.events.some(event => event.to === node || event.from === node || !event.n)) return false;
     if (!clients && this.clients.has(step.node)) return false;
-    if (this.pattern) return step.events.some(event => this.pattern.test(searchText(event, trace)));
+    if (text) return this.matches(step, trace);
     return routine || !this.isRoutine(step, trace);
+  }
+
+  // Returns whether a step has the search text, literally or as a regular expression, in what is shown or in any field.
+  matches(step, trace) {
+    this.isGuess ||= step.events.some(({ m }) => m !== undefined && trace.has(m) && !trace.event(m));
+    const wanted = this.chosen.text.toLowerCase();
+    return [...this.textsOf(step), ...step.events.map(event => searchText(event, trace))]
+      .some(text => text.toLowerCase().includes(wanted) || this.pattern?.test(text));
   }
 
   isRoutine(step, trace) {

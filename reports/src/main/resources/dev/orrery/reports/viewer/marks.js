@@ -1,6 +1,7 @@
 // The diagram with its steps and their messages.
 class StepDiagram extends Diagram {
   drawRows() {
+    this.labelWidths = new Map(); // By step, of the label to the right of its dot.
     for (const row of this.view.rows) this.drawMessages(row);
     for (const row of this.view.rows) this.drawStep(row);
   }
@@ -34,11 +35,12 @@ class StepDiagram extends Diagram {
     const left = from.x > to.x;
     const label = (send ? caption(send) : "…") + (late ? `, took ${durationText(event.t - send.t)}` : "") + (copy ? ", duplicate" : "");
     if (!this.dense(event.step, y)) {
-      this.text(label, to.x + (left ? 13 : -13), y - 6.5, {
+      const width = this.text(label, to.x + (left ? 13 : -13), y - 6.5, {
         align: left ? "left" : "right", size: 11, colour: late ? this.colours.orange : this.colours.muted,
         // Between neighbours, a label may reach past the sender, or common names would be shortened.
         room: Math.min(Math.max(Math.abs(from.x - to.x), 160), left ? this.width - to.x : to.x - Diagram.GUTTER + 20) - 16,
       });
+      if (left) this.labelWidths.set(event.step, width + 8);
     }
   }
 
@@ -137,12 +139,21 @@ class StepDiagram extends Diagram {
     const other = first.k === "recv" ? first.from : step.events.find(event => event.k === "send" && first.k !== "op.invoke")?.to;
     const isTight = column.x < Diagram.GUTTER + 120; // Labels to the left would cover the times.
     const side = other && this.column(other).x > column.x && !isTight ? -1 : 1;
-    let x = column.x + side * 12;
+    let x = column.x + side * 12 + (side > 0 ? this.labelWidths.get(step) ?? 0 : 0);
     for (const { text, ...style } of this.outcome(step, column)) {
       const room = side > 0 ? Math.min(230, this.width - x - 10) : x - Diagram.GUTTER;
       if (room < 20) break; // A program may print many lines in one step; the details list them all.
       x += side * (8 + (style.pill ? this.pill(text, x, y, side, style) : this.text(text, x, y, { align: side > 0 ? "left" : "right", room, ...style })));
     }
+  }
+
+  // Returns the labels of a step and its messages.
+  labels(step) {
+    const captions = step.events.flatMap(event => {
+      const send = event.m === undefined ? null : this.view.trace.event(event.m);
+      return send ? caption(send) + (event.k === "drop" ? " lost" : "") : [];
+    });
+    return [...captions, ...this.outcome(step, {}).map(({ text }) => text)];
   }
 
   outcome(step, column) {

@@ -61,24 +61,6 @@ class Trace {
     await block.loading;
   }
 
-  // Returns whether the text of a block matches a pattern, without parsing its events; undefined until that is known.
-  // Searches the blocks near it too, since they are needed next.
-  matches(number, pattern) {
-    for (const block of this.blocks.slice(Math.max(0, number - 8), number + 9)) {
-      if (block.pattern !== pattern) this.search(block, pattern);
-    }
-    return this.blocks[number].matches;
-  }
-
-  async search(block, pattern) {
-    block.pattern = pattern;
-    block.matches = undefined;
-    const text = await unpack(block.text);
-    if (block.pattern !== pattern) return;
-    block.matches = pattern.test(text.replaceAll('"', ""));
-    this.onload();
-  }
-
   makeRoom() {
     const unpacked = this.blocks.filter(block => block.steps).sort((a, b) => a.used - b.used);
     for (const block of unpacked.slice(0, Math.max(0, unpacked.length - Trace.MAX_UNPACKED))) {

@@ -11,7 +11,7 @@ class Viewer {
     this.run = run;
     this.index = index;
     this.trace = new Trace(index, texts);
-    this.filter = new Filter(index);
+    this.filter = new Filter(index, step => [...step.events.map(event => this.words.of(event)), ...this.diagram.labels(step)]);
     byId("routine").checked = this.filter.isSmall;
     this.view = new Viewport(this.trace, this.filter);
     this.states = new States(this.trace);
@@ -32,6 +32,7 @@ class Viewer {
 
   resize() {
     this.diagram.resize();
+    if (this.selected) this.view.reveal(this.selected.step, this.height, false);
     // A canvas becomes blank when its size changes, so draw in the same frame.
     if (this.selected) this.diagram.draw();
     this.strip.draw();
@@ -55,9 +56,10 @@ class Viewer {
 
   // Shows an event. Clears the filters if they hide it.
   async go(id, { centered = false } = {}) {
-    const wanted = Math.min(Math.max(id, this.trace.first), this.trace.last);
-    await this.trace.load(this.trace.place(wanted));
-    const event = this.trace.event(wanted) ?? this.trace.blocks[this.trace.place(wanted)].events.at(-1); // It may have been left out.
+    const { trace } = this, wanted = Math.min(Math.max(id, trace.first), trace.last);
+    await trace.load(trace.place(wanted));
+    if (trace !== this.trace) return; // Another run is shown by now.
+    const event = trace.event(wanted) ?? trace.blocks[trace.place(wanted)].events.at(-1); // It may have been left out.
     if (!this.filter.shows(event.step, this.trace)) {
       this.choose({ routine: true, clients: true, text: "", node: "", past: null });
     }
@@ -113,7 +115,10 @@ class Viewer {
     byId("place").textContent = `${moment(t)}s · ${positionText(this.selected)}${k === "end" ? "" : " of " + count(total)}`;
     byId("spoken").textContent = this.words.of(this.selected);
     byId("scrub").valueAsNumber = Math.round(10000 * t / Math.max(1, this.trace.end));
-    byId("finding").textContent = this.view.isCut ? "too many steps to draw: zoom in with +" : whole ? "" : "searching …";
+    const { view, filter } = this;
+    // The selected step is drawn even if it does not match.
+    const isEmpty = view.isBeginning && view.isEnd && !view.rows.some(row => filter.shows(row.step, this.trace));
+    byId("finding").textContent = view.isCut ? "too many steps to draw: zoom in with +" : !whole ? "searching …" : isEmpty ? "No step matches." : "";
   }
 
   // Shows the node names above the columns, each with its role and term at the selected event.

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -360,6 +363,111 @@ final class ViewerTest {
         assertEquals(elected, found.asLong());
     }
 
+    @ParameterizedTest
+    @CsvSource({"vote given, event, vote-given", "is now leader, role, leader", "election timer, timer, election"})
+    void searchFindsTheWordsOnTheScreen(String words, String field, String value) {
+        JsonNode wanted = events.stream()
+                .filter(event -> event.path(field).asString("").equals(value)
+                        && !event.path("k").asString().equals("timer.set"))
+                .reduce((first, last) -> last)
+                .orElseThrow();
+        search(words);
+
+        assertTrue(browser.value("opened.then(({ view }) => view.rows.some(row => row.step.number === "
+                        + wanted.path("s") + "))")
+                .asBoolean());
+        assertEquals("", text("#finding"));
+    }
+
+    @Test
+    void searchSaysThatNothingMatches() {
+        search("no such words");
+
+        assertEquals("No step matches.", text("#finding"));
+    }
+
+    private void search(String words) {
+        press("/");
+        browser.call("Input.insertText", Map.of("text", words));
+        until("opened.then(viewer => viewer.view.fill(viewer.height) && viewer.waiting === undefined)");
+    }
+
+    @Test
+    void keysScrollThePageUnlessTheViewerHasTheFocus() {
+        String isLeftToThePage =
+                "document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key: 'ArrowDown', bubbles: true, cancelable: true}))";
+        assertFalse(browser.value(isLeftToThePage).asBoolean());
+        browser.value("document.activeElement.blur()");
+        assertTrue(browser.value(isLeftToThePage).asBoolean());
+    }
+
+    @Test
+    void secondClickOnALinkReturnsToItsMoment() {
+        String click = "document.querySelector('a[href^=\"#t=\"]').click()";
+        long violation = selected();
+        browser.value(click);
+        until("opened.then(viewer => viewer.selected.i !== " + violation + ")");
+        long outage = selected();
+        press("Home");
+        untilSelected(1);
+
+        browser.value(click);
+        untilSelected(outage);
+    }
+
+    @Test
+    void lowWindowShowsTheHeadingAndTheWholeDiagram() {
+        browser.call(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", 1366, "height", 650, "deviceScaleFactor", 1, "mobile", false));
+        browser.value("document.querySelector('a.go').click()");
+        press("Shift");
+        JsonNode edges = browser.value(
+                "['#navigation', '#viewer h2', '#diagram'].map(one => document.querySelector(one).getBoundingClientRect().toJSON())");
+        browser.call(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", 1400, "height", 1000, "deviceScaleFactor", 1, "mobile", false));
+
+        assertTrue(edges.at("/0/bottom").asDouble() <= edges.at("/1/top").asDouble(), edges::toString);
+        assertTrue(edges.at("/2/bottom").asDouble() <= 650, edges::toString);
+    }
+
+    @Test
+    void copiedCommandsBelongToTheRunThatIsShown() throws IOException {
+        CommandLineRun.orrery(
+                "run",
+                "bugs/raft-vote-without-log-check",
+                "--seed",
+                "3",
+                "--trace",
+                "--out",
+                folder.toString(),
+                "--quiet");
+        browser.choose("#other", run.resolveSibling("0x3").resolve(Report.PAGE));
+        until("document.getElementById('blink')");
+        press("b");
+        assertTrue(copied("command").endsWith("--seed 0x3"));
+        assertTrue(copied("playing").contains("--seed 0x3 --at"));
+
+        browser.choose("#other", Files.writeString(folder.resolve("empty.html"), ""));
+        until("!document.getElementById('blink')");
+        assertTrue(copied("command").endsWith("--seed 0x1"));
+    }
+
+    @Test
+    void commandToPlayQuotesAnApostrophe() throws Exception {
+        open(variant("it's", "\"body\":{", "\"body\":{"), "");
+
+        assertTrue(copied("playing").contains("/it'\\''s' --at"), () -> copied("playing"));
+    }
+
+    /** Returns the text that a button copies. */
+    private String copied(String action) {
+        return browser.value("new Promise(done => { copyText = done; document.querySelector('[data-do=" + action
+                        + "]').click(); })")
+                .asString();
+    }
+
     @Test
     void linkRestoresTheView() {
         press("End");
@@ -451,7 +559,7 @@ final class ViewerTest {
         browser.call("Page.navigate", Map.of("url", of.resolve(Report.PAGE).toUri() + link));
         until("typeof opened !== 'undefined' && opened.then(viewer => viewer.selected !== null)");
         until("document.querySelector('#node-states table')");
-        browser.value("document.getElementById('viewer').scrollIntoView()");
+        browser.value("document.getElementById('viewer').scrollIntoView(); byId('diagram').focus()");
     }
 
     /** Presses a key, and waits until the page shows the effect. */
