@@ -92,7 +92,7 @@ final class Timeline {
     /** Returns the length of the period with its unit. */
     String length() {
         long minutes = (windows.end() + MINUTE / 2) / MINUTE;
-        if (minutes < 10) {
+        if (windows.end() < 10 * MINUTE) {
             return Durations.brief(windows.end());
         }
         return windows.end() > 3 * DAY

@@ -1,5 +1,6 @@
 package dev.orrery.reports.page;
 
+import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import java.util.ArrayList;
@@ -25,6 +26,32 @@ public final class HtmlTable<T> {
     /** Creates a table without columns. */
     public HtmlTable(Collection<T> rows) {
         this.rows = List.copyOf(rows);
+    }
+
+    /** Returns a table of formatted cells, to which further columns can be added. A heading that ends in {@code #} marks numbers. */
+    public static HtmlTable<List<String>> of(Table table) {
+        HtmlTable<List<String>> html = new HtmlTable<>(table.rows());
+        for (int i = 0; i < table.columns().size(); i++) {
+            int column = i;
+            String heading = table.columns().get(i);
+            if (heading.endsWith("#") || (i > 0 && hasNumbers(table, i))) {
+                html.number(heading.replaceFirst("#$", ""), row -> row.get(column));
+            } else {
+                html.text(heading, row -> row.get(column));
+            }
+        }
+        return html;
+    }
+
+    /** Returns whether a column has numbers, which are aligned to the right, rather than text or IP addresses. */
+    private static boolean hasNumbers(Table table, int column) {
+        return table.rows().stream()
+                .anyMatch(row -> row.get(column).matches("-|(?![0-9]+\\.[0-9]+\\.[0-9])[-+<>≥≤~]?=? ?[0-9].{0,30}"));
+    }
+
+    /** Adds a column of this program's sentences, in which backticks enclose code. */
+    public HtmlTable<T> prose(String heading, Function<T, String> text) {
+        return markup(heading, (cell, row) -> Section.prose(cell, text.apply(row)));
     }
 
     /** Adds a column of text. */

@@ -4,12 +4,8 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.PackedTrace;
 import dev.orrery.scenarios.folder.SavedRun;
-import dev.orrery.scenarios.run.Subject;
 import java.io.IOException;
 import java.io.Writer;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 
 /**
@@ -59,7 +55,7 @@ public final class Page {
                     run.scenario().stripTrailing());
         }
         OriginSection.write(frame, run);
-        Markup page = frame.body(policy(script), PageResources.style());
+        Markup page = frame.body(script, PageResources.style());
         out.write(page.take());
         if (!trace.blocks().isEmpty()) {
             page.data("application/json", ViewerIndex.of(run, trace), "id", "trace-index");
@@ -69,12 +65,5 @@ public final class Page {
             }
         }
         out.write(page.script(script).close().line().close().line().toString());
-    }
-
-    /** Returns the part of the content security policy that allows only this script. */
-    private static String policy(String script) {
-        byte[] hash =
-                HexFormat.of().parseHex(Subject.hash(Markup.scriptText(script).getBytes(StandardCharsets.UTF_8)));
-        return "; script-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "'";
     }
 }

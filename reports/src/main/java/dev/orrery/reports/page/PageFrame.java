@@ -5,14 +5,17 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.Subject;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The layout of every HTML report: the verdict, the commands, the main chart and the key numbers, then the navigation, the
- * main table, the sections, and the folded details. The parts can be added in any order.
+ * The layout of every HTML report: the verdict, the main chart and the key numbers, then the navigation, the main table, the sections, and
+ * the folded details. The commands follow the key numbers or, without a main chart, the sections. The parts can be added in any order.
  * Content goes to the section that was started last.
  */
 public final class PageFrame {
@@ -62,9 +65,27 @@ public final class PageFrame {
         Section.command(commands, label, command);
     }
 
-    /** Adds a command to the current section. */
-    public void sectionCommand(String label, String command) {
-        Section.command(current, label, command);
+    /** Adds a heading for the next commands. */
+    public void commandsFor(String heading) {
+        commands.element("h3", heading);
+    }
+
+    /** Identifies the failure that this report shows, so that it can tell if a {@linkplain #failureLink link} was meant for another run. */
+    void failure(String sha256) {
+        findings.element(
+                "p",
+                "This run has replaced the failed run that your link refers to.",
+                "id",
+                "replaced",
+                "data-failed",
+                sha256,
+                "hidden",
+                "hidden");
+    }
+
+    /** Returns a link to the report of a failed run, given the SHA-256 of its scenario. */
+    public static String failureLink(String report, String sha256) {
+        return report + "#failed=" + sha256;
     }
 
     /** Returns the space for the chart on the first screen. */
@@ -129,7 +150,7 @@ public final class PageFrame {
     /** Adds a warning. */
     public void warning(String text) {
         current.open("p").element("span", "warning", "class", "badge");
-        current.text(" " + text).close().line();
+        Section.prose(current, " " + text).close().line();
     }
 
     /** Adds a paragraph of small print. */
@@ -140,7 +161,7 @@ public final class PageFrame {
     /** Adds a bulleted list. */
     public void list(Stream<String> items) {
         current.open("ul");
-        items.forEach(item -> current.element("li", item));
+        items.forEach(item -> Section.prose(current.open("li"), item).close());
         current.close().line();
     }
 
@@ -174,37 +195,40 @@ public final class PageFrame {
 
     /** Adds a table, without its title. */
     public void table(Table table) {
-        List<String> head = table.columns();
-        List<String> headings = IntStream.range(0, head.size())
-                .mapToObj(i -> head.get(i) + (i > 0 && hasNumbers(table, i) ? "#" : ""))
-                .toList();
-        Section.table(current, headings, table.rows());
+        HtmlTable.of(table).write(current);
     }
 
-    /** Returns whether a column has numbers, which are aligned to the right, rather than text or IP addresses. */
-    private static boolean hasNumbers(Table table, int column) {
-        return table.rows().stream()
-                .anyMatch(row -> row.get(column).matches("-|(?![0-9]+\\.[0-9]+\\.[0-9])[-+<>≥≤~]?=? ?[0-9].{0,30}"));
-    }
-
-    /** Returns the report as an HTML document without scripts, which is also well-formed XML. */
+    /** Returns the report as an HTML document, which is also well-formed XML. */
     public String html() {
-        return body("", PageResources.plainStyle()).close().close().line().toString();
+        String script = PageResources.plainScript();
+        return body(script, PageResources.plainStyle())
+                .script(script)
+                .close()
+                .close()
+                .line()
+                .toString();
     }
 
-    /** Returns the document with its {@code body} still open, for the scripts that {@code scriptPolicy} allows. */
-    Markup body(String scriptPolicy, String style) {
-        Markup page =
-                Section.document(mark + title, "default-src 'none'; style-src 'unsafe-inline'" + scriptPolicy, style);
+    /** Returns the document with its {@code body} still open. Its content security policy allows only one script. */
+    Markup body(String script, String style) {
+        byte[] hash =
+                HexFormat.of().parseHex(Subject.hash(Markup.scriptText(script).getBytes(StandardCharsets.UTF_8)));
+        String policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-"
+                + Base64.getEncoder().encodeToString(hash) + "'";
+        Markup page = Section.document(mark + title, policy, style);
         page.open("header", "id", "verdict", "class", "verdict" + tone);
         page.element("p", "Orrery · " + kind, "class", "kind");
         page.open("div", "class", "title").element("h1", title).append(badge).close();
-        page.element("p", headline, "class", "headline")
-                .append(findings)
-                .append(commands)
-                .append(mainChart);
-        page.open("dl", "class", "tiles").append(tiles).close().close().line();
-        List<Part> all = Stream.concat(leading.stream(), sections.stream()).toList();
+        page.element("p", headline, "class", "headline").append(findings).append(mainChart);
+        page.open("dl", "class", "tiles").append(tiles).close();
+        List<Part> all = new ArrayList<>(leading);
+        all.addAll(sections);
+        if (!mainChart.toString().isEmpty()) {
+            page.append(commands);
+        } else if (!commands.toString().isEmpty()) {
+            all.add(new Part("commands", "Commands", commands));
+        }
+        page.close().line();
         if (all.size() > 1) {
             page.open("nav", "id", "navigation", "aria-label", "Sections");
             all.forEach(part -> page.element("a", part.heading(), "href", "#" + part.id()));

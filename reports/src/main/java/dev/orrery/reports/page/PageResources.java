@@ -29,10 +29,14 @@ final class PageResources {
 
     private PageResources() {}
 
-    /** Returns all scripts of the page. */
+    /** Returns the script of pages without a viewer. */
+    static String plainScript() {
+        return text("page.js");
+    }
+
+    /** Returns all scripts of pages with a viewer. */
     static String script() {
-        return text("page.js")
-                + SCRIPTS.stream().map(name -> text(VIEWER + name)).collect(Collectors.joining("\n"));
+        return plainScript() + SCRIPTS.stream().map(name -> text(VIEWER + name)).collect(Collectors.joining("\n"));
     }
 
     /** Returns the style sheet of pages without a viewer; pictures have their own. */

@@ -8,6 +8,8 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Markup;
 import java.util.List;
 import java.util.function.DoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Building blocks of the page's sections. */
@@ -19,7 +21,9 @@ final class Section {
     static final double HALF = 440;
 
     /** The same for a phone. */
-    private static final double NARROW = 350;
+    private static final double NARROW = 330;
+
+    private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     private Section() {}
 
@@ -44,7 +48,16 @@ final class Section {
 
     /** Writes a paragraph of small print. */
     static void note(Markup page, String text) {
-        page.element("p", text, "class", "note").line();
+        prose(page.open("p", "class", "note"), text).close().line();
+    }
+
+    /** Writes a sentence of this program, in which backticks enclose code. */
+    static Markup prose(Markup page, String text) {
+        int written = 0;
+        for (Matcher code = CODE.matcher(text); code.find(); written = code.end()) {
+            page.text(text.substring(written, code.start())).element("code", code.group(1));
+        }
+        return page.text(text.substring(written));
     }
 
     /** Writes a command after its label. */
@@ -101,21 +114,6 @@ final class Section {
             }
             page.close().line();
         }
-    }
-
-    /** Writes a table of formatted cells. A heading that ends in {@code #} belongs to a column of numbers. */
-    static void table(Markup page, List<String> headings, List<List<String>> rows) {
-        HtmlTable<List<String>> table = new HtmlTable<>(rows);
-        for (int i = 0; i < headings.size(); i++) {
-            int column = i;
-            String heading = headings.get(i);
-            if (heading.endsWith("#")) {
-                table.number(heading.substring(0, heading.length() - 1), row -> row.get(column));
-            } else {
-                table.text(heading, row -> row.get(column));
-            }
-        }
-        table.write(page);
     }
 
     /** Returns a table in which each row is a name followed by numbers. */

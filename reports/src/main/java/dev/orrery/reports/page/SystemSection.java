@@ -1,6 +1,7 @@
 package dev.orrery.reports.page;
 
 import dev.orrery.reports.plot.Plot;
+import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.RunPlots;
 import dev.orrery.reports.series.StatePlots;
 import dev.orrery.reports.text.Markup;
@@ -29,7 +30,8 @@ final class SystemSection {
         for (Exhibit exhibit : run.result().exhibits()) {
             if (exhibit instanceof Exhibit.Table table) {
                 page.element("h3", table.title());
-                Section.table(page, table.columns(), table.rows());
+                HtmlTable.of(new Table(table.name(), table.title(), table.columns(), table.rows()))
+                        .write(page);
             }
         }
         plots.forEach(frame::chart);

@@ -35,6 +35,7 @@ final class VerdictSection {
             page.verdict(Verdict.FAIL, verdict == Verdict.PASS ? "expected failure missing" : "unexpected failure");
         }
         page.headline(Verdicts.headline(result));
+        page.failure(verdict == Verdict.FAIL ? result.source().sha256() : "");
         result.checks().stream()
                 .filter(check -> check.verdict() == verdict && verdict != Verdict.PASS)
                 .limit(1)

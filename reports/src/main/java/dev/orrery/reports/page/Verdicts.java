@@ -19,7 +19,7 @@ public final class Verdicts {
     }
 
     /** Writes the verdict as a badge. */
-    static void badge(Markup page, Verdict verdict, String words) {
+    public static void badge(Markup page, Verdict verdict, String words) {
         page.open("span", "class", "badge " + verdict.word());
         page.element("span", mark(verdict), "aria-hidden", "true")
                 .text(" " + words)

@@ -26,6 +26,10 @@ for (const button of /** @type {NodeListOf<HTMLButtonElement>} */ (document.quer
   });
 }
 
+// A sweep links to a failed run of one scenario, but a later command may have written another run to the same directory.
+const linkedFailure = new URLSearchParams(location.hash.slice(1)).get("failed"), replaced = document.getElementById("replaced");
+if (linkedFailure && replaced) replaced.hidden = replaced.dataset.failed === linkedFailure;
+
 // Returns the ends of the axis of a picture over time: in its coordinates, and in nanoseconds.
 function axisOf(svg) {
   return ["left", "right", "start", "end"].map(name => Number(svg.dataset[name]));

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
+import dev.orrery.sim.time.Durations;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -359,7 +360,15 @@ final class LogAnalysisTest {
 
         assertEquals(2000, log.endpoints.get(0).requests());
         assertTrue(page.length() < 300_000);
-        assertFalse(page.contains("<script>"));
+        assertTrue(page.contains("&lt;script&gt;"));
+        assertEquals(1, page.split("<script>", -1).length - 1, "only the page's own script");
+    }
+
+    @Test
+    void periodJustUnderTenMinutesIsNotRoundedUp() throws IOException {
+        LogAnalysis log = analysis(5_711, i -> "1,200,/a,s1");
+
+        assertEquals(Durations.brief(571_000_000_000L), log.timeline.length());
     }
 
     @Test

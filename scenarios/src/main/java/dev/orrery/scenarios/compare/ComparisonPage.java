@@ -5,11 +5,9 @@ import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /** The page of a comparison: the result for each variant, the curves, and all measures. */
 public final class ComparisonPage {
@@ -33,10 +31,11 @@ public final class ComparisonPage {
             Comparison comparison, String reproduce, Function<Comparison.Failure, String> reproduceFailure) {
         ComparisonPage written = new ComparisonPage(comparison);
         written.addResults();
-        written.addFailures(reproduceFailure);
-        comparison.failures().stream()
-                .limit(1)
-                .forEach(first -> written.page.command("First failure", reproduceFailure.apply(first)));
+        for (Comparison.Failure failure : comparison.failures()) {
+            written.page.command(
+                    "First failure of " + VariedValue.label(failure.variant(), comparison.variants()),
+                    reproduceFailure.apply(failure));
+        }
         written.page.command("Reproduce", reproduce);
         written.page.section("charts", "Charts");
         written.page.charts(comparison.plots());
@@ -48,18 +47,28 @@ public final class ComparisonPage {
     }
 
     private void addResults() {
-        page.verdict(comparison.verdict(), "runs: " + comparison.verdict().word());
+        page.verdict(
+                comparison.verdict(),
+                switch (comparison.verdict()) {
+                    case PASS -> "all runs passed";
+                    case FAIL ->
+                        comparison.failures().size() + " of "
+                                + comparison.variants().size() + " variants failed";
+                    case INCONCLUSIVE -> comparison.verdict().word();
+                });
         page.headline(comparison.best().heading() + ": " + comparison.best().sentence() + ".");
         Table table = comparison.table();
         List<String> results = comparison.resultColumn(UnaryOperator.identity());
-        HtmlTable<Integer> html = new HtmlTable<>(
-                        IntStream.range(0, results.size()).boxed().toList())
-                .text(table.columns().get(0), row -> table.rows().get(row).get(0));
-        IntStream.range(1, table.columns().size())
-                .forEach(column -> html.number(
-                        table.columns().get(column),
-                        row -> table.rows().get(row).get(column)));
-        html.text("result", results::get).write(page.lead(table.name(), table.title()));
+        List<Variant> leaders = comparison.best().leaders();
+        HtmlTable.of(table)
+                .markup("result", (cell, row) -> {
+                    int index = table.rows().indexOf(row);
+                    if (leaders.equals(List.of(comparison.variants().get(index)))) {
+                        cell.element("span", "best", "class", "badge best").text(" ");
+                    }
+                    cell.text(results.get(index));
+                })
+                .write(page.lead(table.name(), table.title()));
         String ending = comparison.ending().words();
         page.note("Each variant ran with the same " + Format.count(comparison.done()) + " of the seeds "
                 + comparison.seeds()
@@ -67,13 +76,6 @@ public final class ComparisonPage {
 
         comparison.warnings().forEach(page::warning);
         comparison.notes().forEach(page::note);
-    }
-
-    private void addFailures(Function<Comparison.Failure, String> reproduce) {
-        for (Comparison.Failure failure : comparison.failures()) {
-            page.check(Verdict.FAIL, failure.variant().name() + " in " + Format.count(failure.seeds(), "seed"));
-            page.sectionCommand("First seed", reproduce.apply(failure));
-        }
     }
 
     /** Adds a chart of each measure over the value that was varied. */
@@ -98,8 +100,7 @@ public final class ComparisonPage {
         for (String line : List.of(
                 "Each metric is measured in every run, and the table shows its mean over the seeds. The difference"
                         + " is the mean of the per-seed differences. Differences in latency, throughput and messages"
-                        + " are in percent of " + comparison.baseline().name()
-                        + ". Differences between percentages are in percentage points (pp).",
+                        + " are in percent of the baseline. Differences between percentages are in percentage points (pp).",
                 "The interval contains the true difference with 95% confidence (bootstrap over the seeds, "
                         + Format.count(PairedDifference.SAMPLES) + " samples).",
                 "The first rank with a significant difference that matters decides: checks, thresholds, service, latency and outages, and internal metrics.",

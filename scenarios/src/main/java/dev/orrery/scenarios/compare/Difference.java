@@ -129,7 +129,7 @@ public record Difference(
         return switch (certainty) {
             case CUT_SHORT -> "cannot be compared";
             case EQUAL -> "equal";
-            case NOT_FOUND -> "no difference found";
+            case NOT_FOUND -> figures.excludesZero() ? VariantResult.TOO_FEW_SEEDS : "no difference found";
             case POSSIBLE -> "perhaps " + word;
             case ONE_RUN -> word + " in this run";
             case FOUND -> word;
@@ -144,8 +144,8 @@ public record Difference(
         return List.of(
                 measure.name(),
                 words(),
-                measure.format(baseline),
-                measure.format(variant),
+                measure.detail(baseline),
+                measure.detail(variant),
                 hasLowerBound() ? "-" : text.apply(figures.difference() / (isRelative ? figures.baseline() : 1)),
                 hasLowerBound() ? "-" : text.apply(interval.low()) + " … " + text.apply(interval.high()));
     }

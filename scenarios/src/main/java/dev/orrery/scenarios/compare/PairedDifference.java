@@ -134,6 +134,11 @@ public record PairedDifference(
         return difference() != 0 || interval.low() != interval.high();
     }
 
+    /** Returns whether the whole interval is on one side of zero. With few seeds, that does not make the difference significant. */
+    boolean excludesZero() {
+        return interval.low() > 0 || interval.high() < 0;
+    }
+
     /** Returns the mean difference. */
     public double difference() {
         return variant - baseline;

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.compare;
 
+import java.util.Map;
+import java.util.LinkedHashMap;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.MetricKind;
 import java.util.ArrayList;
@@ -136,12 +138,13 @@ public record VariantResult(Variant variant, List<Difference> differences) {
         return seeds;
     }
 
-    /** Describes what is worse in the variant, the most important first. An uncertain difference counts if it would change the result. */
+    /** Describes what is worse in the variant, the most important first. An uncertain difference counts if it would change the result, or is in messages. */
     Stream<String> costs() {
         Stream<Difference> worse = ranked().filter(each ->
                 each.direction() < 0 && (each.isCertain() || rank(each).compareTo(decidingRank()) < 0));
-        Stream<Difference> messages = certain(0)
+        Stream<Difference> messages = differences.stream()
                 .filter(each -> each.measure().measure() == MetricKind.MESSAGES
+                        && each.figures().excludesZero()
                         && Rank.matters(
                                 each.figures().baseline(), each.figures().variant()));
         return Stream.concat(worse, messages).map(each -> (each.isCertain() ? "" : "perhaps ") + each.phrase());
@@ -155,12 +158,18 @@ public record VariantResult(Variant variant, List<Difference> differences) {
                         && each.measure().kind().isMain());
     }
 
-    /** Returns the table of all metrics. */
+    /** Returns the table of all metrics. Of the two counts of messages per operation, the second is omitted if it repeats the first. */
     public Table metrics() {
+        Map<List<String>, List<String>> rows = new LinkedHashMap<>();
+        for (Difference difference : differences) {
+            List<String> row = difference.row();
+            boolean countsMessages = difference.measure().measure().source() == MetricKind.Source.TRAFFIC;
+            rows.putIfAbsent(countsMessages ? row.subList(1, row.size()) : row, row);
+        }
         return new Table(
                 "metrics",
                 "Metrics of " + variant.name(),
                 List.of("metric", "result", "baseline", "variant", "difference", "95% interval"),
-                differences.stream().map(Difference::row).toList());
+                List.copyOf(rows.values()));
     }
 }

@@ -1,6 +1,8 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.scenarios.result.Signature;
+import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,14 +12,13 @@ import java.util.stream.Stream;
  *
  * @param signature the signature of the runs
  * @param count the number of runs
- * @param seeds the smallest of their seeds, at most {@value #SEEDS}, ascending
+ * @param seeds the smallest of their seeds, at most {@value Groups.FirstSeeds#MAX_SEEDS}, ascending
  * @param message the message of the run with the smallest seed
  * @param shortest the seed of the run with the fewest events; the smallest of several
  * @param events the number of events of that run
  */
 public record Group(Signature signature, long count, List<Long> seeds, String message, long shortest, long events) {
-    /** The maximum number of seeds that are kept. */
-    static final int SEEDS = 3;
+    private static final int EXAMPLES = 3;
 
     /** Copies the list. */
     public Group {
@@ -39,7 +40,7 @@ public record Group(Signature signature, long count, List<Long> seeds, String me
                 count + others.count,
                 Stream.concat(seeds.stream(), others.seeds.stream())
                         .sorted(Long::compareUnsigned)
-                        .limit(SEEDS)
+                        .limit(Groups.FirstSeeds.MAX_SEEDS)
                         .toList(),
                 earlier ? message : others.message,
                 shorter ? shortest : others.shortest,
@@ -51,9 +52,17 @@ public record Group(Signature signature, long count, List<Long> seeds, String me
         return seeds.get(0);
     }
 
+    /** Lists at most a number of seeds, and counts the others, as in {@code 0x1, 0x3 and 2 more}. */
+    public String listed(int max) {
+        List<String> shown =
+                seeds.stream().limit(max).map(seed -> new Seed(seed).brief()).toList();
+        return String.join(", ", shown)
+                + (count > shown.size() ? " and " + Counted.grouped(count - shown.size()) + " more" : "");
+    }
+
     /** Returns the seeds to examine first: the smallest, and that of the shortest run. */
     public List<Long> examples() {
-        List<Long> examples = new ArrayList<>(seeds);
+        List<Long> examples = new ArrayList<>(seeds.subList(0, Math.min(EXAMPLES, seeds.size())));
         if (!examples.contains(shortest)) {
             examples.set(examples.size() - 1, shortest);
         }

@@ -36,6 +36,9 @@ final class SweepPage {
     private final List<Group> stored;
     private final PageFrame page;
 
+    /** The thresholds that the page has not stated yet. */
+    private final List<Summary.Threshold> unstated;
+
     SweepPage(Summary summary) {
         this(summary, List.of());
     }
@@ -45,6 +48,7 @@ final class SweepPage {
         this.stored = stored;
         this.summary = summary;
         impact = summary.tally().impact;
+        unstated = new ArrayList<>(summary.thresholds());
         SweepPlan plan = summary.plan();
         Overrides values = new Overrides(plan.overrides());
         // The last directory is named after the overrides.
@@ -59,9 +63,9 @@ final class SweepPage {
 
     String html() {
         verdict();
-        nextCommand();
         groups("failures", "Failures", summary.failures(), Verdict.FAIL);
         groups("doubts", "Inconclusive runs", summary.doubts(), Verdict.INCONCLUSIVE);
+        nextCommands();
         kinds();
         thresholds();
         spreads();
@@ -69,8 +73,6 @@ final class SweepPage {
         page.folded("origin", "Provenance");
         page.paragraph("Orrery " + summary.plan().inputs().version() + ", scenario SHA-256 "
                 + summary.plan().inputs().sha256());
-        page.sectionCommand(
-                "Reproduce", command("sweep", "--seeds", summary.plan().range().toString()));
         return page.html();
     }
 
@@ -83,19 +85,8 @@ final class SweepPage {
                         : summary.verdict().word());
         String success = summary.shown() > 0 ? summary.expectedFailures() : "Passed " + summary.passedSeeds();
         String ending = summary.ending().words();
-        page.headline((passed
-                        ? success
-                        : "In " + Format.count(summary.seeds(), "seed") + ", " + String.join("; ", summary.reasons()))
+        page.headline((passed ? success : String.join("; ", summary.reasons()))
                 + (ending.isEmpty() ? "" : "; " + ending) + ".");
-        List<Summary.Threshold> missed =
-                summary.thresholds().stream().filter(row -> row.missed() > 0).toList();
-        summary.failures().stream()
-                .filter(group -> missed.stream()
-                        .noneMatch(row -> row.name().equals(group.signature().check())))
-                .limit(1)
-                .forEach(group ->
-                        page.paragraph(group.signature().check() + ": " + TextLayout.headline(group.message())));
-        missed.forEach(row -> page.check(Verdict.FAIL, row.name() + ": " + row.words()));
         summary.warnings().forEach(page::warning);
         page.tile(
                 "seeds passed",
@@ -106,18 +97,23 @@ final class SweepPage {
                                 : "; " + summary.seedsWithoutFaults() + " passed without an effective fault"));
     }
 
-    private void nextCommand() {
+    private void nextCommands() {
         SeedSpread outages = impact.spreads.get(SweepImpact.OUTAGE);
-        if (!summary.failures().isEmpty()) {
-            page.command("Shrink", command("shrink", summary.failures().get(0).shortest()));
-        } else if (summary.verdict() != Verdict.PASS && !summary.doubts().isEmpty()) {
-            page.command("Reproduce", command("run", summary.doubts().get(0).smallest()));
-        } else if (outages != null && outages.worst().get(0).nanos() > 0) {
-            page.command(
-                    "Worst outage", command("explain", outages.worst().get(0).seed()));
-        } else {
-            page.command("More seeds", command("sweep", "--seeds", Long.toString(10 * Math.max(1, summary.seeds()))));
+        if (!summary.failures().isEmpty() || !summary.doubts().isEmpty()) {
+            page.commandsFor("All seeds");
         }
+        if (summary.failures().isEmpty()) {
+            if (outages != null && outages.worst().get(0).nanos() > 0) {
+                page.command(
+                        "Worst outage",
+                        command("explain", outages.worst().get(0).seed()));
+            } else {
+                page.command(
+                        "More seeds", command("sweep", "--seeds", Long.toString(10 * Math.max(1, summary.seeds()))));
+            }
+        }
+        page.command(
+                "Reproduce", command("sweep", "--seeds", summary.plan().range().toString()));
     }
 
     private void groups(String id, String heading, List<Group> groups, Verdict verdict) {
@@ -125,17 +121,29 @@ final class SweepPage {
             page.lead(id, heading);
         }
         for (Group group : groups.stream().limit(MAX_GROUPS).toList()) {
-            page.markup().element("h3", group.signature().check() + " in " + Format.count(group.count(), "seed"));
-            page.check(verdict, TextLayout.headline(group.message()));
-            links(group);
-            page.sectionCommand("Reproduce", command("run", group.smallest()));
-            if (verdict == Verdict.FAIL) {
-                page.sectionCommand("Shrink", command("shrink", group.shortest()));
-                page.sectionCommand("Explain", command("explain", group.shortest()));
-                if (group.shortest() != group.smallest()) {
-                    page.note("Reproduce has the smallest seed. Shrink and Explain have the seed of the shortest run.");
-                }
+            String title = group.signature().check() + " in " + Format.count(group.count(), "seed");
+            List<Summary.Threshold> missed = unstated.stream()
+                    .filter(row -> row.verdict() == verdict
+                            && row.name().equals(group.signature().check()))
+                    .toList();
+            unstated.removeAll(missed);
+            page.markup().element("h3", title);
+            missed.forEach(row -> page.check(verdict, row.words()));
+            if (missed.isEmpty()) {
+                page.check(verdict, TextLayout.headline(group.message()));
             }
+            page.markup().element("p", "Seeds: " + group.listed(Integer.MAX_VALUE), "class", "seeds");
+            links(group);
+            page.commandsFor(title);
+            page.command("Reproduce", command("run", group.smallest()));
+            if (verdict == Verdict.FAIL) {
+                page.command("Shrink", command("shrink", group.shortest()));
+                page.command("Explain", command("explain", group.shortest()));
+            }
+        }
+        if (groups.stream().anyMatch(stored::contains)) {
+            page.note(
+                    "The links need the run directories, which are two levels above this report. Without them, use the Reproduce command.");
         }
         if (groups.size() > MAX_GROUPS) {
             page.note("summary.json lists " + Format.count(groups.size() - MAX_GROUPS, "more kind") + ".");
@@ -149,7 +157,13 @@ final class SweepPage {
                     .map(seed -> new Seed(seed).brief())
                     .forEach(seed -> page.markup()
                             .text(" ")
-                            .element("a", seed, "href", "../../" + seed + "/" + RunFolder.REPORT));
+                            .element(
+                                    "a",
+                                    seed,
+                                    "href",
+                                    PageFrame.failureLink(
+                                            "../../" + seed + "/" + RunFolder.REPORT,
+                                            summary.plan().inputs().sha256())));
             page.markup().close();
         }
     }
@@ -176,11 +190,11 @@ final class SweepPage {
     }
 
     private void thresholds() {
-        if (summary.thresholds().isEmpty() && summary.plan().goals().isEmpty()) {
+        if (unstated.isEmpty() && summary.plan().goals().isEmpty()) {
             return;
         }
         page.section("goals", "Goals and thresholds");
-        for (Summary.Threshold row : summary.thresholds()) {
+        for (Summary.Threshold row : unstated) {
             page.check(row.verdict(), row.name() + ": " + row.words());
         }
         new HtmlTable<>(summary.plan().goals())

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** Tests that each kind of report fits a phone and a desktop, in a real browser. */
 @Tag("long")
@@ -29,10 +30,20 @@ final class PageLayoutTest {
             (() => {
               const problems = [];
               const root = document.documentElement;
-              const command = document.querySelector('header pre');
-              if (command && command.getBoundingClientRect().top > innerHeight) problems.push('no command on the first screen');
-              document.querySelectorAll('details').forEach(each => each.open = true);
-              if (root.scrollWidth > root.clientWidth) problems.push('page width ' + root.scrollWidth);
+              const isShown = element => element.getClientRects().length > 0;
+                const command = document.querySelector('pre.command'), chart = document.querySelector('.picture');
+                if (command && chart && command.getBoundingClientRect().top < chart.getBoundingClientRect().top) problems.push('command before chart');
+                document.querySelectorAll('details').forEach(each => each.open = true);
+              for (const label of document.querySelectorAll('h1, h2, section > h3, .tiles dt, .tiles dd, .label, .reproduce button.copy')) {
+                    if (!isShown(label) || label.scrollWidth > label.clientWidth + 1 && label.clientWidth > 0) problems.push('unreadable: ' + label.textContent);
+                }
+                for (const table of document.querySelectorAll('table:has(td.number)')) {
+                    for (const heading of table.querySelectorAll('th')) if (!isShown(heading)) problems.push('no heading: ' + heading.textContent);
+                }
+                for (const cell of document.querySelectorAll('td')) {
+                    if (getComputedStyle(cell, '::before').content !== 'none') problems.push('label from a style: ' + cell.textContent);
+                }
+                if (root.scrollWidth > root.clientWidth) problems.push('page width ' + root.scrollWidth);
               for (const picture of document.querySelectorAll('.picture')) {
                 const shown = [...picture.children].filter(svg => svg.getBoundingClientRect().width > 0);
                 if (shown.length !== 1) problems.push(shown.length + ' layouts');
@@ -123,6 +134,100 @@ final class PageLayoutTest {
                         .asString());
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {375, 740, 1280})
+    void comparisonKeepsItsHeadingsAndMarksTheBestRow(int width) throws IOException {
+        orrery("compare EXAMPLES/scenarios/votes.yaml --set system.options.mutant=none --seeds 1..1 --out OUT");
+        Chromium browser = open(report("compare"), width, 844);
+
+        assertEquals(
+                List.of("variant", "checks", "answered", "p50", "p99", "unavailable", "result"),
+                texts(browser, "#result th"));
+        assertEquals(List.of("mutant=none"), texts(browser, "#result tr:has(.best) td:first-child"));
+        assertEquals(List.of("First failure of mutant=R01", "Reproduce"), texts(browser, "#commands .label"));
+    }
+
+    @Test
+    void comparisonWithFewSeedsNamesALargeCost() throws IOException {
+        orrery(
+                "compare EXAMPLES/scenarios/failover.yaml --base system.options.client-retry=30ms --set system.options.heartbeat=5ms"
+                        + " --set system.options.election-timeout=20ms..40ms --seeds 8 --out OUT");
+        Chromium browser = open(report("compare"), 1280, 844);
+        browser.value("document.querySelector('#variant-1 details').open = true");
+        List<String> rows = texts(browser, "#variant-1 tr");
+
+        assertTrue(texts(browser, ".headline").get(0).contains("messages/op 24.1 instead of 9.1"));
+        assertEquals(1, rows.stream().filter(row -> row.contains("\t24.1\t")).count());
+        assertTrue(rows.stream().anyMatch(row -> row.startsWith("cas-latency.p99\ttoo few seeds")), rows::toString);
+        assertTrue(rows.stream().anyMatch(row -> row.contains("205ms\tnone (47.9ms)")), rows::toString);
+    }
+
+    @Test
+    void linkOfASweepTellsWhenItsRunWasReplaced() throws IOException {
+        Path file =
+                Files.copy(ProjectFiles.root().resolve("examples/scenarios/votes.yaml"), folder.resolve("votes.yaml"));
+        orrery("sweep OUT/votes.yaml --seeds 1..1 --out OUT");
+        String link = open(report("sweep"), 1280, 844)
+                .value("document.querySelector('#failures a').href")
+                .asString();
+        assertEquals(List.of(), texts(open(link, 1280, 844), "#replaced"));
+
+        Files.writeString(file, Files.readString(file).replace("mutant: R01", "mutant: none"));
+        orrery("run OUT/votes.yaml --seed 1 --out OUT");
+        assertEquals(1, texts(open(link, 1280, 844), "#replaced").size());
+        assertEquals(List.of(), texts(open(folder.resolve("votes/0x1/report.html"), 1280, 844), "#replaced"));
+    }
+
+    @Test
+    void sweepStatesAMissedThresholdOnce() throws IOException {
+        orrery("sweep EXAMPLES/scenarios/failover.yaml --set thresholds.unavailable=<123ms --seeds 2 --out OUT");
+
+        assertEquals(
+                1,
+                texts(open(report("sweep"), 1280, 844), "p").stream()
+                        .filter(text -> text.contains("123ms"))
+                        .count());
+    }
+
+    @Test
+    void commandOfAnAssessmentTriesItsMitigation() throws IOException {
+        Files.writeString(
+                folder.resolve("c.yaml"),
+                "{name: c, system: {like: postgres-patroni, nodes: 3}, workload: {name: register, rate: 2/s, mix: {write: 1}}}");
+        orrery("assess OUT/c.yaml --seeds 1 --out OUT/before");
+        Chromium browser = open(report("before"), 1280, 844);
+        assertEquals(2, texts(browser, "#situations .badge.fail").size());
+        assertEquals(
+                List.of("cpu"),
+                texts(browser, "#skipped code").stream().distinct().toList());
+
+        String command = texts(browser, "#commands pre").stream()
+                .filter(text -> text.contains("confirm=standby"))
+                .findFirst()
+                .orElseThrow();
+        orrery(command.substring("orrery ".length()) + " --out OUT/after");
+        assertEquals(List.of(), texts(open(report("after"), 1280, 844), "#situations .badge.fail"));
+    }
+
+    /** Returns the text of each visible element that matches a selector. */
+    private static List<String> texts(Chromium browser, String selector) {
+        return browser.value("[...document.querySelectorAll('" + selector
+                        + "')].filter(one => one.getClientRects().length).map(one => one.innerText)")
+                .valueStream()
+                .map(JsonNode::asString)
+                .toList();
+    }
+
+    /** Returns the report below a directory with a name. */
+    private Path report(String directory) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.endsWith("report.html")
+                            && file.toUri().getPath().contains("/" + directory + "/"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
     private static void assertTimelineIsFirst(Chromium browser) {
         int bottom = pixels(browser, "#timeline .legend", "bottom");
         assertTrue(bottom <= 900, bottom + " px");
@@ -151,11 +256,16 @@ final class PageLayoutTest {
     }
 
     private static Chromium open(Path page, int width, int height) {
+        return open(page.toUri().toString(), width, height);
+    }
+
+    private static Chromium open(String address, int width, int height) {
         Chromium browser = started.orElseThrow();
         browser.call(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
-        browser.call("Page.navigate", Map.of("url", page.toUri() + "?" + width));
+        browser.call("Page.navigate", Map.of("url", "about:blank"));
+        browser.call("Page.navigate", Map.of("url", address));
         browser.value(
                 "new Promise(done => document.readyState === 'complete' ? done() : addEventListener('load', done))"
                         + ".then(() => typeof opened === 'undefined' || opened).then(() => true)");
@@ -178,9 +288,14 @@ final class PageLayoutTest {
         assertTrue(!pages.isEmpty());
         Chromium browser = started.orElseThrow();
         for (Path page : pages) {
-            for (int width : List.of(390, 1280)) {
+            for (int width : List.of(375, 740, 1280)) {
                 open(page, width, 844);
-                assertEquals("", browser.value(PROBLEMS).asString(), page + " at " + width);
+                for (String theme : List.of("dark", "light")) {
+                    browser.call(
+                            "Emulation.setEmulatedMedia",
+                            Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
+                    assertEquals("", browser.value(PROBLEMS).asString(), page + " at " + width + ", " + theme);
+                }
             }
         }
         assertEquals(List.of(), browser.complaints());

@@ -11,6 +11,8 @@ import dev.orrery.scenarios.sweep.SeedSpread.Sample;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class SweepPageTest {
@@ -60,6 +62,27 @@ final class SweepPageTest {
         assertTrue(page.contains("class=\"verdict fail\""));
         assertTrue(page.contains("orrery shrink forgetful.yaml --seed "
                 + new Seed(summary.failures().get(0).shortest()).brief()));
+    }
+
+    @Test
+    void listsEveryFailingSeed() throws Exception {
+        Summary summary = new Summary(Sweeps.sweep(Sweeps.FORGETFUL, "60", 1));
+        List<Long> listed = Pattern.compile("class=\"seeds\">Seeds: ([^<]*)")
+                .matcher(new SweepPage(summary).html())
+                .results()
+                .flatMap(seeds -> Stream.of(seeds.group(1).split(", ", -1)))
+                .map(Long::decode)
+                .sorted()
+                .toList();
+        assertTrue(listed.size() > 3, listed::toString);
+        assertEquals(summary.failedSeeds(), listed);
+    }
+
+    @Test
+    void countsTheSeedsThatAreNotListed() throws Exception {
+        Group group =
+                new Summary(Sweeps.sweep(Sweeps.FORGETFUL, "60", 1)).failures().get(0);
+        assertEquals(new Seed(group.smallest()).brief() + " and " + (group.count() - 1) + " more", group.listed(1));
     }
 
     @Test

@@ -100,7 +100,7 @@ final class TallyTest {
                 .with(Group.of(signature, 3, "three", 70))
                 .with(Group.of(signature, 5, "five", 60))
                 .with(Group.of(signature, 7, "seven", 70));
-        assertEquals(new Group(signature, 4, List.of(3L, 5L, 7L), "three", 9, 50), group);
+        assertEquals(new Group(signature, 4, List.of(3L, 5L, 7L, 9L), "three", 9, 50), group);
         assertEquals(List.of(3L, 5L, 9L), group.examples());
     }
 }

@@ -25,6 +25,8 @@ public final class SweepSummary {
     private static final String DEEP = INDENT.repeat(3);
 
     /** The maximum number of groups and of pairs of faults; the others are in the summary's file. */
+    private static final int MAX_SEEDS = 8;
+
     private static final int MAX_SHOWN = 10;
 
     private final Summary summary;
@@ -105,12 +107,8 @@ public final class SweepSummary {
                 .filter(group -> !isThreshold(group.signature().check()))
                 .toList();
         for (Group group : groups.subList(0, Math.min(MAX_SHOWN, groups.size()))) {
-            List<String> seeds = group.examples().stream()
-                    .sorted(Long::compareUnsigned)
-                    .map(SweepSummary::text)
-                    .toList();
             lines.add(INDENT + mark + " " + group.signature().check() + INDENT + Format.count(group.count(), "seed")
-                    + (group.count() > seeds.size() ? ", such as " : ": ") + String.join(", ", seeds));
+                    + ": " + group.listed(MAX_SEEDS));
             String example = TextLayout.headline(group.message());
             lines.add(DEEP
                     + (group.count() == 1 || example.equals(group.signature().words())
