@@ -213,6 +213,13 @@ class PageTest {
     }
 
     @Test
+    void errorInTheBrowserMasksSecretsAsOnTheJvm() {
+        String invalid = "{name: x, environment: {A: first-secret, B: second-secret}}";
+
+        assertEquals(PlayEngine.run(invalid, ""), page.engine("run", invalid, ""));
+    }
+
+    @Test
     void brokenCheckIsGreenUntilTheEventThatBreaksIt() {
         page.value("play.lessons.begin('votes-without-logs')");
         page.value("play.lessons.solve()");

@@ -97,6 +97,15 @@ public final class JdkMethods {
         return matcher.appendTail(replaced).toString();
     }
 
+    /** See {@link Matcher#results()}. */
+    public static Stream<MatchResult> results(Matcher matcher) {
+        List<MatchResult> results = new ArrayList<>();
+        while (matcher.find()) {
+            results.add(matcher.toMatchResult());
+        }
+        return results.stream();
+    }
+
     /** See {@link Character#toString(int)}. */
     public static String toString(int codePoint) {
         return new String(Character.toChars(codePoint));
