@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.compare;
 
-import java.util.Map;
-import java.util.LinkedHashMap;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.MetricKind;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -36,7 +36,7 @@ final class BrowserScreenshot {
                 "--run-all-compositor-stages-before-draw",
                 "--virtual-time-budget=20000",
                 "--force-device-scale-factor=2",
-                "--window-size=1180,860",
+                "--window-size=1180,920",
                 "--blink-settings=preferredColorScheme=" + (dark ? 0 : 1),
                 "--user-data-dir=" + profile,
                 "--screenshot=" + target.toAbsolutePath(),
