@@ -95,13 +95,14 @@ final class SuiteTest {
 
     @ParameterizedTest
     @CsvSource({"run, other, 'p99: fast'", "sweep, other, 'p99: fast'", "run, met, 'answered: \"> 1%\"'"})
-    void invalidFileOrRepeatedNameIsReportedBeforeAnythingRuns(String command, String name, String threshold) throws Exception {
- scenario("a.yaml", "met", MET);
+    void invalidFileOrRepeatedNameIsReportedBeforeAnythingRuns(String command, String name, String threshold)
+            throws Exception {
+        scenario("a.yaml", "met", MET);
         scenario("b.yaml", name, threshold);
         Outcome outcome = execute(command, "ci");
         assertTrue(outcome.exitCode() == 2 && outcome.err().contains("b.yaml"), outcome::toString);
         assertFalse(Files.exists(directory.resolve("ci/runs")));
- assertEquals(1, junit().getElementsByTagName("error").getLength());
+        assertEquals(1, junit().getElementsByTagName("error").getLength());
     }
 
     @Test

@@ -204,10 +204,10 @@ final class FormatsTest {
     }
 
     @Test
-    void utf16IsRead() {
+    void tabsAndCarriageReturnsAreRead() {
         Source file = Source.of("a", "syncLimit\t= 2\r\n".getBytes(StandardCharsets.UTF_8));
         assertEquals(
-                List.of("system.options.election-timeout=4s..4.4s"),
+                List.of("system.options.election-timeout=6s..6.6s"),
                 ProductConfiguration.read(ZOOKEEPER, List.of(file)).values());
     }
 

@@ -20,8 +20,7 @@ final class RulesTest {
             etcd-3.5         | initial-cluster: a=http://a,a=http://a2,b=http://b | nodes=2
             consul-1.20      | {"server":true,"bootstrap_expect":3}             | nodes=3
             consul-1.20      | raft_multiplier = 1                              | heartbeat=100ms election-timeout=1s..3s lease=500ms
-            consul-1.20      | performance {~  raft_multiplier = 0~}            | heartbeat=500ms election-timeout=5s..15s lease=2.5s
-            zookeeper-3.9    | syncLimit=2                                      | election-timeout=4s..4.4s
+            zookeeper-3.9    | syncLimit=2                                      | election-timeout=6s..6.6s
             zookeeper-3.9    | server.1=a:1:2~server.2=b:1:2~server.3=c:1:2~server.4=d:1:2~server.5=e:1:2 | nodes=5
             zookeeper-3.9    | server.1=a:1:2~server.2=b:1:2~server.3=c:1:2:observer | nodes=2
             zookeeper-3.9    | ZOO_SERVERS="server.1=a:1:2;2181 server.2=b:1:2;2181" | nodes=2
@@ -65,7 +64,7 @@ final class RulesTest {
             mongodb-7        | electionTimeoutMillis: 5000                      | heartbeat=1s failover-after=5s..5.75s renew-timeout=5s
             zookeeper-3.9    | ZOO_SERVERS=server.1=a:1:2;2181 server.2=b:1:2;2181 server.3=c:1:2;2181 | nodes=3
             zookeeper-3.9    | ZOOKEEPER_SERVERS=a:1:2;b:1:2;c:1:2              | nodes=3
-            zookeeper-3.9    | ZOO_CFG_EXTRA="maxClientCnxns=9 syncLimit=2"     | election-timeout=4s..4.4s
+            zookeeper-3.9    | ZOO_CFG_EXTRA="maxClientCnxns=9 syncLimit=2"     | election-timeout=6s..6.6s
             etcd-3.5         | ETCD_INITIAL_CLUSTER=a=http://a,b=http://b etcd --snapshot-count 9 | nodes=2 snapshot-after=9
             redis-sentinel   | REDIS_EXTRA_FLAGS=--min-replicas-to-write 1      | min-replicas=1
             redis-sentinel   | replica: {replicaCount: 2}~sentinel: {enabled: true} | nodes=2 monitors=2

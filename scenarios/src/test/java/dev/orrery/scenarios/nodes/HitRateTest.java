@@ -124,6 +124,13 @@ final class HitRateTest {
     }
 
     @Test
+    void changeThatLosesTheHashNeedsACacheSize() throws IOException {
+        Path then = Files.writeString(directory.resolve("then"), IN_TURN);
+
+        assertEquals(2, run(HASHED, LOOP).outcome("--then=@" + then).exitCode());
+    }
+
+    @Test
     void roundRobinHasNoResultsOfAPlacement() throws IOException {
         JsonNode report = run(IN_TURN, LOOP).json("--cache-size=70");
 

@@ -167,12 +167,6 @@ final class NodeFileTest {
     }
 
     @Test
-    void changedUpstreamThatLostItsHashIsAmbiguous() throws Exception {
-        Path next = Files.writeString(directory.resolve("next"), "upstream cache { server a:80; }");
-        assertContains("no longer hashes", assertThrows(UsageException.class, () -> read(NGINX, "--then @" + next)));
-    }
-
-    @Test
     void onlyHashingUpstreamOfAFullConfigurationIsChosen() throws Exception {
         ChosenPlacement chosen = read(NGINX, "");
         assertEquals("b:80=2 a:80=1", nodes(chosen));

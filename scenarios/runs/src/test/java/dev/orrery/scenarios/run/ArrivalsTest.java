@@ -155,7 +155,7 @@ final class ArrivalsTest {
             """)
     void thresholdsCannotPassOnAPartOfTheLoadWithSeed0(
             String load, String duration, String thresholds, Verdict verdict) {
-        FinishedRun run = run("{system: load-balancer, duration: %s, workload: {name: requests, %s}, thresholds: %s}"
+        FinishedRun run = run("system: load-balancer\nduration: %s\nworkload: {name: requests, %s}\nthresholds: %s"
                 .formatted(duration, load, thresholds));
 
         assertEquals(verdict, run.result().outcome().verdict());

@@ -46,8 +46,7 @@ final class RunSummary {
                 + scenario.system().provider().name()
                 + (profiles.isEmpty()
                         ? ""
-                        : (Profile.system(profiles.get(0)).isPresent() ? " like " : ", ")
-                                + String.join(", ", profiles))
+                        : (Profile.system(profiles.get(0)).isPresent() ? " like " : ", ") + String.join(", ", profiles))
                 + ", "
                 + scenario.system().describeNodes() + ", "
                 + (scenario.system().hasServices() || scenario.workload().load().isElastic()

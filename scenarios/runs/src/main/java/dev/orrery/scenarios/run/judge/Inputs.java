@@ -12,7 +12,7 @@ import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
-import dev.orrery.sim.workload.LogReplay;
+import dev.orrery.sim.workload.shared.Requests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class Inputs {
         if (scenario.thresholds().isEmpty()) {
             return 0;
         }
-        if (scenario.workload().provider() instanceof LogReplay log
+        if (scenario.workload().provider() instanceof Requests log
                 && !log.arrivals().isEmpty()) {
             return log.arrivals().get(log.arrivals().size() - 1).at() + 1;
         }
