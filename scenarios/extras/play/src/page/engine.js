@@ -73,7 +73,7 @@ class Engine {
     const calls = [...this.calls.values()];
     if (calls.every(call => call.isLoading)) return;
     this.calls.clear();
-    calls.forEach(call => call.reject(new Error("The run was cancelled.")));
+    calls.forEach(call => call.reject(new DOMException("The run was cancelled.", "AbortError")));
     this.ready = this.start();
   }
 

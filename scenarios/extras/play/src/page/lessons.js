@@ -27,7 +27,7 @@ class Lessons {
     const kept = this.games[name];
     const isLoaded = kept ? await this.play.load({ ...kept, at: undefined, lesson: name }) : null;
     if (isLoaded) this.play.play(!isCalm());
-    else if (isLoaded === null) await this.reset(name); // Not if a later choice has replaced this one.
+    else if (isLoaded === null || (isLoaded === false && !this.play.run)) await this.reset(name); // A stopped run keeps the changes.
   }
 
   // Begins a lesson anew, without changes and edits.

@@ -42,7 +42,8 @@ class Play {
     return true;
   }
 
-  // Runs a scenario with changes. Returns null, and reports its errors, if it is invalid; undefined if a later call has replaced this one.
+  // Runs a scenario with changes. Returns null, and reports its errors, if it is invalid; false if the user stopped it;
+  // undefined if a later call has replaced this one.
   async compute(scenario, changes) {
     if (document.body.classList.contains("busy") || this.search.isRunning) this.engine.cancel();
     const ticket = ++this.ticket;
@@ -57,7 +58,7 @@ class Play {
     } catch (failure) {
       if (ticket !== this.ticket) return undefined;
       this.report(failure.message);
-      return null;
+      return failure.name === "AbortError" ? false : null;
     } finally {
       clearTimeout(waiting);
       if (ticket === this.ticket) document.body.classList.remove("busy");
@@ -278,7 +279,7 @@ class Play {
     if (run) {
       this.show(run, this.run);
       await this.keep();
-    } else if (run === null) {
+    } else if (run !== undefined) {
       this.changes = this.run.changes;
       this.panel.drawBugs();
     }

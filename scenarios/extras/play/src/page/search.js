@@ -27,12 +27,13 @@ class BugSearch {
     const { changes, words } = await this.search(ticket).catch(failure => ({ changes: null, words: failure.message }));
     this.isRunning = false;
     const isCurrent = play.ticket === ticket;
-    if (isCurrent && changes && await play.replace(changes)) {
+    const isShown = isCurrent && (!changes || await play.replace(changes));
+    if (isShown && changes) {
       play.play(false);
       play.seekBeforeFailure();
     }
     this.draw();
-    if (isCurrent) byId("found").textContent = words;
+    if (isShown) byId("found").textContent = words;
   }
 
   // Returns the result in words and, if a check fails, the changes that lead to it. Stops when the game changes.

@@ -65,7 +65,7 @@ record Suite(
         List<ScenarioArgument> scenarios;
         try {
             scenarios = read(words, reader);
-        } catch (InvalidScenarioException invalid) {
+        } catch (InvalidScenarioException | UsageException invalid) {
             // Otherwise, CI would publish the report of an earlier command.
             writeJUnit(List.of(new TestCase("validation", Verdict.INCONCLUSIVE, String.valueOf(invalid.getMessage()))));
             throw invalid;

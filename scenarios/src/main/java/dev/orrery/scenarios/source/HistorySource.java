@@ -189,7 +189,8 @@ public final class HistorySource {
                 return TextDecoder.decode(sample);
             }
             String start = TextDecoder.decodeLeniently(sample);
-            if (format != null || HistoryFormat.of(start).isPresent()) {
+            // Among several files, the start of one would be read as if it were the whole file.
+            if (format != null || words.size() > 1 || HistoryFormat.of(start).isPresent()) {
                 return TextDecoder.decode(whole(sample, stream));
             }
             String notText = stream.whyNotText();

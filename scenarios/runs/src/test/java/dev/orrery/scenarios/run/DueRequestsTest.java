@@ -170,7 +170,8 @@ class DueRequestsTest {
     @Test
     @Tag("slow")
     void billionsOfUnsentRequestsTakeBoundedMemory() {
-        FinishedRun run = run("raft-kv, nodes: 3", "register, rate: 500/us", "{kill: {mode: all}, at: 0s}", "");
+        FinishedRun run =
+                run("raft-kv, nodes: 3", "register, rate: 500/us, clients: 100", "{kill: {mode: all}, at: 0s}", "");
 
         assertTrue(run.requests().ledger().due().size() < 101_000);
         assertEquals(4_500_000_000L, run.result().requests().counts().due());

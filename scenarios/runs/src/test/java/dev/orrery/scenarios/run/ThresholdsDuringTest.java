@@ -77,6 +77,15 @@ final class ThresholdsDuringTest {
                 result.impact().periods().get(1).requests().due());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"10s", "1m"})
+    void timeAfterTheRecoveryDoesNotHideAShortFault(String duration) {
+        String faults = "faults: [{kill: {target: leader, restart-after: 20ms}, at: 5s}, {add-node: {}, at: 8s}]\n";
+        String text = text(faults, "op-latency.p99: {limit: '< 100ms', during: faults}");
+
+        assertEquals(List.of(Verdict.FAIL), LockRuns.thresholds(LockRuns.run(text.replace("10s", duration))));
+    }
+
     @Test
     void runWithoutFaultsDoesNotExerciseALimitOnThem() {
         RunResult result = bothParts("", "answered", ">= 99%");

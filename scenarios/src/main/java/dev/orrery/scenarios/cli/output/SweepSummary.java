@@ -24,9 +24,9 @@ public final class SweepSummary {
     private static final String INDENT = TextLayout.INDENT;
     private static final String DEEP = INDENT.repeat(3);
 
-    /** The maximum number of groups and of pairs of faults; the others are in the summary's file. */
     private static final int MAX_SEEDS = 8;
 
+    /** The maximum number of groups and of pairs of faults; the others are in the summary's file. */
     private static final int MAX_SHOWN = 10;
 
     private final Summary summary;

@@ -209,9 +209,9 @@ public final class HistoryAssembler {
         }
     }
 
-    private void mark(RecordedEvent event, int index) throws UnreadableHistoryException {
-        if (event.has("place")) {
-            history.tookEffect(index, number(event, "place"));
+    private void mark(RecordedEvent event, int index) {
+        if (event.get("place") instanceof Long place && place >= 0) {
+            history.tookEffect(index, place);
         }
         if (Boolean.TRUE.equals(event.get(JepsenEvent.FINAL))) {
             history.markFinal(index);

@@ -146,8 +146,13 @@ public final class FaultImpact {
 
     /** Restricts some requests and their outages to those that count in the rows with faults, or in the row without. */
     MeasuredRequests only(MeasuredRequests some, During during) {
-        Row first = rows().get(0);
-        Set<Request> requests = first.requests().stream().collect(Collectors.toSet());
+        List<Row> rows = rows();
+        Row first = rows.get(0);
+        // A harmless change, such as a new node, has a row although no fault is active.
+        Set<Request> requests = rows.stream()
+                .filter(row -> row.faults().isEmpty() || (row.stretch().active().isEmpty() && !hasHarm(row)))
+                .flatMap(row -> row.requests().stream())
+                .collect(Collectors.toSet());
         boolean isFirst = during == During.NO_FAULT;
         return some.only(
                 request -> requests.contains(request) == isFirst,
@@ -180,9 +185,7 @@ public final class FaultImpact {
             if (row.faults().stream()
                             .allMatch(fault -> fault.at() < fault.activeUntil()
                                     && fault.activeUntil() <= row.stretch().from())
-                    && row.outages().isEmpty()
-                    && row.zoneOutages().isEmpty()
-                    && row.requests().stream().noneMatch(this::isHarmed)) {
+                    && !hasHarm(row)) {
                 // An outage can outlast its fault, and delay requests by too little to call them slow.
                 for (Request request : row.requests()) {
                     kept.get(request.dueAt() < outageEnd ? kept.size() - 1 : 0)
@@ -191,11 +194,47 @@ public final class FaultImpact {
                 }
                 kept.get(0).joined().add(row.stretch());
             } else {
-                kept.add(row);
                 outageEnd = row.outages().stream().mapToLong(Outage::to).reduce(outageEnd, Math::max);
+                kept.add(
+                        row.stretch().active().isEmpty() && hasHarm(row)
+                                ? untilRecovered(row, outageEnd, kept.get(0))
+                                : row);
             }
         }
         return kept;
+    }
+
+    private boolean hasHarm(Row row) {
+        return !row.outages().isEmpty()
+                || !row.zoneOutages().isEmpty()
+                || row.requests().stream().anyMatch(this::isHarmed);
+    }
+
+    /** Ends a row with the first success after its harm, and gives the rest to the time without a fault. Otherwise, a longer run would hide the harm. */
+    private Row untilRecovered(Row row, long outageEnd, Row normal) {
+        Stretch stretch = row.stretch();
+        long harmEnd = row.requests().stream()
+                .filter(this::isHarmed)
+                .mapToLong(Request::dueAt)
+                .reduce(Math.max(outageEnd, stretch.from()), Math::max);
+        long until = row.requests().stream()
+                .filter(request -> request.succeeded() && request.dueAt() > harmEnd)
+                .mapToLong(request -> request.dueAt() + 1)
+                .reduce(stretch.until(), Math::min);
+        if (until == stretch.until()) {
+            return row;
+        }
+        Map<Boolean, List<Request>> isLater =
+                row.requests().stream().collect(Collectors.partitioningBy(request -> request.dueAt() >= until));
+        normal.requests().addAll(isLater.getOrDefault(true, List.of()));
+        normal.joined().add(new Stretch(until, stretch.until(), stretch.active(), stretch.ended()));
+        Stretch recovery = new Stretch(stretch.from(), until, stretch.active(), stretch.ended());
+        return new Row(
+                recovery,
+                List.of(recovery),
+                new ArrayList<>(isLater.getOrDefault(false, List.of())),
+                row.outages(),
+                row.zoneOutages());
     }
 
     /** An outage starts with the last response, which can be shortly before a fault. */
