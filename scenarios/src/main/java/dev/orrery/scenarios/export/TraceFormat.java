@@ -4,6 +4,7 @@ import dev.orrery.reports.export.TraceReader;
 import dev.orrery.reports.export.Window;
 import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.replay.TraceFile;
 import dev.orrery.scenarios.run.observe.Recording;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.runtime.TemporaryFiles;
@@ -16,7 +17,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A format for traces. The trace is read from the folder of the run, or recorded by repeating the run if there is none.
+ * A format for traces. The trace is read from the folder of the run, or recorded by repeating the run if the folder has
+ * no whole trace.
  */
 record TraceFormat(Converter converter) implements RunFormat.Exporter {
     interface Converter {
@@ -27,7 +29,7 @@ record TraceFormat(Converter converter) implements RunFormat.Exporter {
     public void write(ExportedRun run, Writer out) throws IOException, NotDeterministicException {
         Path folder = run.folder();
         Path recorded = folder == null ? null : folder.resolve(RunFolder.TRACE);
-        if (recorded != null && Files.isRegularFile(recorded)) {
+        if (recorded != null && Files.isRegularFile(recorded) && TraceFile.isWhole(recorded)) {
             converter.write(TraceReader.open(recorded), run.around(), out);
             return;
         }

@@ -12,7 +12,7 @@ import dev.orrery.scenarios.folder.TracedRun;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.replay.Replay;
-import dev.orrery.scenarios.replay.TraceComparison;
+import dev.orrery.scenarios.replay.TraceFile;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
@@ -80,7 +80,9 @@ public final class RunPair {
     private Side read(String label, String word, Progress progress) throws IOException, RunFolderException {
         Path folder = Path.of(word);
         Path kept = folder.resolve(RunFolder.TRACE);
-        if (Files.isRegularFile(folder.resolve(RunFolder.RESULT)) && Files.isRegularFile(kept) && isWhole(kept)) {
+        if (Files.isRegularFile(folder.resolve(RunFolder.RESULT))
+                && Files.isRegularFile(kept)
+                && TraceFile.hasStart(kept)) {
             return new Side(ComparedRun.of(SavedRun.result(folder)), kept);
         }
         RunArgument argument = RunArgument.read(word, null);
@@ -116,13 +118,6 @@ public final class RunPair {
         return ComparedRun.of(stored)
                 .withStored("digest " + Codec.hexadecimal(stored.extent().digest())
                         + (files == null ? "" : ", " + files.recorded()));
-    }
-
-    /** Returns whether a trace has the run's first event. A long failed run stores only its last events. */
-    private static boolean isWhole(Path trace) throws IOException {
-        try (BufferedReader in = lines(trace)) {
-            return in.lines().skip(1).limit(1).noneMatch(line -> line.contains(TraceComparison.OMITTED));
-        }
     }
 
     /** Opens a trace. A corrupt character is a difference, not a reason to stop. */

@@ -6,11 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.brittle.Brittle;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.observe.Recording;
+import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.scenarios.source.RunArgument;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of exporting runs; exports of histories are tested by {@link CheckCommandTest}. */
 final class ExportCommandTest {
@@ -59,6 +67,47 @@ final class ExportCommandTest {
         assertEquals(4, changed.exitCode(), changed.err());
         assertTrue(changed.err().contains("or its scenario was changed"), changed.err());
         assertEquals("before", Files.readString(folder.resolve("kept.tla")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "middle", "end"})
+    void traceThatLacksAPartIsReplacedByARerun(String part) throws IOException {
+        String runs = folder.resolve("runs").toString();
+        orrery("run", file("short.yaml", RAFT), "--seed", "7", "--out", runs, "--trace", "-q");
+        Outcome whole = orrery("export", runs + "/short/0x7", "--to", "perfetto");
+        assertTrue(whole.out().contains("flow_in"), whole::err);
+
+        Path trace = folder.resolve("runs/short/0x7/trace.jsonl");
+        List<String> lines = Files.readAllLines(trace);
+        switch (part) {
+            case "start" -> {
+                try (OutputStream out = Files.newOutputStream(trace)) {
+                    RunArgument run = RunArgument.read(runs + "/short/0x7", null);
+                    Runs.run(run.subject(), run.seed(), RunOptions.DEFAULT.recording(new Recording.Last(20, true)))
+                            .writeTrace(out);
+                }
+            }
+            case "middle" -> {
+                lines.subList(20, 60).clear();
+                Files.write(trace, lines);
+            }
+            default -> Files.write(trace, lines.subList(0, 20));
+        }
+        assertEquals(whole, orrery("export", runs + "/short/0x7", "--to", "perfetto"));
+    }
+
+    @Test
+    void onlyAWholeTraceIsExportedIfTheRerunDiffers() throws IOException {
+        String runs = folder.resolve("runs").toString();
+        orrery("run", file("short.yaml", RAFT), "--seed", "7", "--out", runs, "--trace", "-q");
+        Files.writeString(folder.resolve("runs/short/0x7/scenario.yaml"), RAFT.replace("20/s", "21/s"));
+        assertEquals(0, orrery("export", runs + "/short/0x7", "--to", "mermaid").exitCode());
+
+        Path trace = folder.resolve("runs/short/0x7/trace.jsonl");
+        Files.write(trace, Files.readAllLines(trace).subList(0, 20));
+        Outcome truncated = orrery("export", runs + "/short/0x7", "--to", "mermaid");
+        assertEquals(4, truncated.exitCode(), truncated.err());
+        assertEquals("", truncated.out());
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.orrery.reports.document.Codec;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.trace.TraceHeader;
 import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -93,6 +94,19 @@ public record TraceFile(
                     "is not a complete trace: its first line does not contain everything needed to replay the"
                             + " run");
         }
+    }
+
+    /** Returns whether a trace has the run's first event. A long failed run stores only its last events. */
+    public static boolean hasStart(Path path) throws IOException {
+        try (BufferedReader in = Files.newBufferedReader(path, StandardCharsets.ISO_8859_1)) {
+            return in.lines().skip(1).limit(1).noneMatch(line -> line.contains(TraceComparison.OMITTED));
+        }
+    }
+
+    /** Returns whether a trace has every event of its run, as it was written. */
+    public static boolean isWhole(Path path) throws IOException {
+        End end = hasStart(path) ? end(path) : null;
+        return end != null && end.intact();
     }
 
     private static JsonNode header(Path path) throws IOException, UnreadableRunException {
