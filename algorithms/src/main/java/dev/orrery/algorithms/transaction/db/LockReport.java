@@ -8,6 +8,7 @@ import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -167,7 +168,7 @@ final class LockReport implements Observer {
     }
 
     /** Called when a transaction begins to wait for the lock of a key. */
-    void waits(NodeId server, TransactionId transaction, @Nullable Object key, Set<TransactionId> holders) {
+    void waits(NodeId server, TransactionId transaction, @Nullable Object key, Collection<TransactionId> holders) {
         if (holders.isEmpty()) {
             return;
         }

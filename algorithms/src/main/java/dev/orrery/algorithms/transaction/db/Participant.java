@@ -369,8 +369,8 @@ final class Participant implements LockTable.Listener {
     /** Called at intervals: ends long waits, and asks for the outcome of transactions in doubt. */
     void tick() {
         long now = host.clock().monotonic();
-        Set<TransactionId> awaited = new TreeSet<>();
-        locks.waitsFor().values().forEach(awaited::addAll);
+        Set<TransactionId> awaited = new TreeSet<>(locks.transactions());
+        awaited.removeIf(transaction -> !locks.isAwaited(transaction));
         for (Part part : List.copyOf(parts.values())) {
             boolean isActive = part.phase == Phase.ACTIVE;
             // An abort is not repeated. If it was lost, those that wait must not time out before this server asks.
@@ -454,7 +454,9 @@ final class Participant implements LockTable.Listener {
 
     List<Edge> waitsFor() {
         List<Edge> edges = new ArrayList<>();
-        locks.waitsFor().forEach((waiting, holders) -> holders.forEach(holder -> edges.add(new Edge(waiting, holder))));
+        for (TransactionId waiting : locks.transactions()) {
+            locks.waitsFor(waiting).forEach(holder -> edges.add(new Edge(waiting, holder)));
+        }
         return edges;
     }
 

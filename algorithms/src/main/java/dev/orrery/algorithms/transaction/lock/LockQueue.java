@@ -72,6 +72,21 @@ final class LockQueue {
         return blockers;
     }
 
+    /** Returns whether a request waits for a transaction's lock, or for its earlier request. */
+    boolean isAwaited(TransactionId transaction) {
+        LockMode held = holders.get(transaction);
+        LockMode requested = null;
+        for (Request request : waiting) {
+            if (request.transaction().equals(transaction)) {
+                requested = request.mode();
+            } else if ((held != null && request.conflicts(transaction, held))
+                    || (requested != null && request.conflicts(transaction, requested))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     boolean isBlocked(int place) {
         return !blockers(place, 0, 1).isEmpty();
     }

@@ -206,6 +206,9 @@ public final class LockTable {
 
     /** Returns a cycle of transactions that wait for each other, starting with this one; empty if there is none without a victim. */
     private List<TransactionId> cycle(TransactionId from) {
+        if (!isAwaited(from)) {
+            return List.of();
+        }
         Map<TransactionId, @Nullable TransactionId> reachedFrom = new LinkedHashMap<>();
         Map<Object, Map<LockMode, Integer>> visited = new LinkedHashMap<>();
         Deque<TransactionId> left = new ArrayDeque<>(List.of(from));
@@ -241,21 +244,22 @@ public final class LockTable {
         return holders;
     }
 
-    /** Returns the transactions that each waiting one waits for. */
-    public Map<TransactionId, Set<TransactionId>> waitsFor() {
-        Map<TransactionId, Set<TransactionId>> edges = new TreeMap<>();
-        for (LockQueue queue : queues.values()) {
-            for (int i = 0; i < queue.waiting.size(); i++) {
-                edges.computeIfAbsent(queue.waiting.get(i).transaction(), first -> new TreeSet<>())
-                        .addAll(queue.blockers(i));
+    /** Returns whether another transaction waits for this transaction. */
+    public boolean isAwaited(TransactionId transaction) {
+        for (Object object : objects.getOrDefault(transaction, Collections.emptySet())) {
+            if (Objects.requireNonNull(queues.get(object)).isAwaited(transaction)) {
+                return true;
             }
         }
-        return edges;
+        return false;
     }
 
-    /** Returns the transactions that this one waits for. */
-    public Set<TransactionId> waitsFor(TransactionId transaction) {
-        return new TreeSet<>(waitsFor(transaction, new LinkedHashMap<>()));
+    /** Returns the transactions that this one waits for, oldest first. */
+    public List<TransactionId> waitsFor(TransactionId transaction) {
+        return waitsFor(transaction, new LinkedHashMap<>()).stream()
+                .sorted()
+                .distinct()
+                .toList();
     }
 
     /** Returns the blockers that a search has yet to visit, oldest first. {@code visited} has the search's queue index by object and mode. */

@@ -145,9 +145,18 @@ final class LockTablePropertyTest {
                 });
                 assertEquals(model.holders(object), held, () -> "locks of " + object + history());
             }
-            assertEquals(model.waitsFor(), table.waitsFor(), this::history);
+            Map<TransactionId, Set<TransactionId>> edges = model.waitsFor();
+            assertTrue(table.transactions().containsAll(edges.keySet()), this::history);
+            for (TransactionId transaction : table.transactions()) {
+                assertEquals(
+                        edges.values().stream().anyMatch(blockers -> blockers.contains(transaction)),
+                        table.isAwaited(transaction),
+                        this::history);
+            }
             running.forEach(transaction -> assertEquals(
-                    model.waitsFor().getOrDefault(transaction, Set.of()), table.waitsFor(transaction), this::history));
+                    edges.getOrDefault(transaction, Set.of()).stream().sorted().toList(),
+                    table.waitsFor(transaction),
+                    this::history));
             assertEquals(model.transactions(), table.transactions(), this::history);
             model.waitsFor()
                     .forEach((waiting, blockers) -> blockers.forEach(blocker -> assertTrue(
