@@ -70,6 +70,11 @@ public final class HistoryAssembler {
     /** The open operations without a process. */
     private final List<Integer> openAlone = new ArrayList<>();
 
+    /** The names of operations and of clients by their recorded words, which repeat millions of times. */
+    private final Map<String, String> operationNames = new LinkedHashMap<>();
+
+    private final Map<String, String> clientNames = new LinkedHashMap<>();
+
     private boolean keyed;
     private boolean timed;
 
@@ -177,7 +182,11 @@ public final class HistoryAssembler {
 
     private void appendFault(RecordedEvent event) throws UnreadableHistoryException {
         Object what = event.get("value");
-        history.fault(name(requiredWord(event, "f")), what instanceof String words ? words : EdnWriter.text(what), now);
+        history.fault(name(event), what instanceof String words ? words : EdnWriter.text(what), now);
+    }
+
+    private String name(RecordedEvent event) throws UnreadableHistoryException {
+        return operationNames.computeIfAbsent(requiredWord(event, "f"), HistoryAssembler::name);
     }
 
     /** Replaces characters that {@link History} does not allow in names, such as that of {@code :kill!} in Jepsen. */
@@ -194,8 +203,8 @@ public final class HistoryAssembler {
         String f = f(event);
         boolean alone = event.get("process") == null;
         int process = alone ? processes.another() : processes.live(processes.number(event));
-        String client =
-                ControlCharacters.escape(event.get("client") instanceof String name ? name : nameOf(event, process));
+        String client = clientNames.computeIfAbsent(
+                event.get("client") instanceof String name ? name : nameOf(event, process), ControlCharacters::escape);
         long intendedAt = event.has("intended") ? Math.min(now, time(event, "intended")) : now;
         int index = history.invoke(process, client, f, key(event), input(event, f), intendedAt, now);
         if (event.get(JepsenEvent.ZONE) instanceof String zone) {
@@ -226,7 +235,7 @@ public final class HistoryAssembler {
         if (TransactionFormat.isTransaction(event.payload(keyed))) {
             return TRANSACTION;
         }
-        return text.isForLatencies() && event.get("f") == null ? "request" : name(requiredWord(event, "f"));
+        return text.isForLatencies() && event.get("f") == null ? "request" : name(event);
     }
 
     private @Nullable Object key(RecordedEvent event) {
@@ -255,7 +264,7 @@ public final class HistoryAssembler {
         int index = open(event, process);
         Operation operation = history.get(index);
         boolean named = event.word("f") != null && !operation.f().equals(TRANSACTION);
-        if (named && !name(requiredWord(event, "f")).equals(operation.f())) {
+        if (named && !name(event).equals(operation.f())) {
             throw text.error(event.placeOf("f"), "the open operation of " + who(event) + " is a " + operation.f());
         }
         if (keyed && event.hasKey() && !Objects.equals(event.key(), operation.key())) {
