@@ -2,6 +2,7 @@ package dev.orrery.reports.export;
 
 import static dev.orrery.reports.document.JsonText.object;
 
+import dev.orrery.reports.document.JsonText;
 import dev.orrery.reports.trace.Json;
 import dev.orrery.reports.trace.TraceEvent;
 import java.io.IOException;
@@ -13,6 +14,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
 
 /**
  * A trace in the JSON Trace Event Format of ui.perfetto.dev and Chrome's about:tracing. Each node is a process with a track for
@@ -27,18 +34,29 @@ public final class PerfettoTrace {
     /** The number of messages up to a place that the tool shows well. */
     private static final int WINDOW_MESSAGES = 10_000;
 
+    /** Writes one entry after the other. The text between them is written raw, so that each entry has a line. */
+    private static final JsonFactory LINES = JsonFactory.builder()
+            .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+            .rootValueSeparator("")
+            .build();
+
     private PerfettoTrace() {}
 
     /** Writes the last part of the trace up to a place, or else the whole trace. */
     public static void write(TraceReader trace, Window.@Nullable Place place, Writer out) throws IOException {
         Window window = place == null ? Window.ALL : Window.before(trace, place, WINDOW_MESSAGES);
-        new Writing(trace, out).write(window);
+        try (JsonGenerator json = LINES.createGenerator(ObjectWriteContext.empty(), out)) {
+            new Writing(trace, json).write(window);
+        } catch (JacksonIOException failed) {
+            throw failed.getCause();
+        }
     }
 
     /** A document that is being written. */
     private static final class Writing {
         private final TraceReader trace;
-        private final Writer out;
+        private final JsonGenerator out;
         private final Map<String, Integer> processes = new LinkedHashMap<>();
         private final Map<String, TraceEvent> roles = new TreeMap<>();
         private final Map<Long, String> types = new LinkedHashMap<>();
@@ -46,13 +64,13 @@ public final class PerfettoTrace {
         private String separator = "\n";
         private long end;
 
-        Writing(TraceReader trace, Writer out) {
+        Writing(TraceReader trace, JsonGenerator out) {
             this.trace = trace;
             this.out = out;
         }
 
         void write(Window window) throws IOException {
-            out.write("{\"displayTimeUnit\":\"ns\",\"metadata\":"
+            out.writeRaw("{\"displayTimeUnit\":\"ns\",\"metadata\":"
                     + Json.of(object("scenario", trace.scenario(), "seed", trace.seed())) + ",\"traceEvents\":[");
             process(CLUSTER, "the run");
             for (String node : trace.nodes()) {
@@ -62,7 +80,7 @@ public final class PerfettoTrace {
             for (TraceEvent role : List.copyOf(roles.values())) {
                 endRole(role, end);
             }
-            out.write("\n]}\n");
+            out.writeRaw("\n]}\n");
         }
 
         private void event(TraceEvent event) throws IOException {
@@ -203,8 +221,8 @@ public final class PerfettoTrace {
         }
 
         private void add(Map<String, Object> keys) throws IOException {
-            out.write(separator);
-            out.write(Json.of(keys));
+            out.writeRaw(separator);
+            JsonText.write(keys, out);
             separator = ",\n";
         }
 
