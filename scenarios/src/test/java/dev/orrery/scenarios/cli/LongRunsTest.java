@@ -5,7 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.explain.Ablation;
+import dev.orrery.scenarios.explain.RunExplainer;
 import dev.orrery.scenarios.invocation.Reproduction;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.Progress;
+import dev.orrery.sim.random.Seed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +66,24 @@ final class LongRunsTest {
         assertTrue(longer.at("/cone/from").asLong() > 10_000_000_000L);
         assertEquals(3, brief.at("/waited/0/requests").size());
         assertEquals(brief.path("waited"), longer.path("waited"));
+    }
+
+    @Test
+    void faultAfterTheEndOfTheRerunsIsUnnecessary() {
+        String text = FAILOVER.formatted("60s", "5s")
+                .replace("4s}]", "4s}, {kill: {target: {role: follower}, restart-after: 1s}, at: 50s}]");
+        Subject subject = Subject.of(
+                Objects.requireNonNull(ScenarioReader.read("two.yaml", text).scenario()), text);
+
+        List<Ablation.Single> faults = Objects.requireNonNull(
+                        new RunExplainer(2, 1, RunExplainer.Depth.FACTS, Progress.NONE)
+                                .explain(subject, new Seed(1))
+                                .orElseThrow()
+                                .ablation())
+                .faults();
+        assertEquals(
+                List.of(true, false),
+                faults.stream().map(Ablation.Single::necessary).toList());
     }
 
     @Test

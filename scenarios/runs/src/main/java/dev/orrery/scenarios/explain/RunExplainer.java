@@ -140,8 +140,8 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 FAULTS,
                 () -> Ablation.of(
                         withThresholds(
-                                executed.withFaults(
-                                        withRemovableFaults(run, variations).faults()),
+                                executed.withFaults(withRemovableFaults(run, run, variations)
+                                        .faults()),
                                 List.of()),
                         variations,
                         true));
@@ -151,7 +151,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 : variations.within(
                         "thresholds without each fault",
                         () -> ablation.measuring(
-                                withThresholds(withRemovableFaults(whole, variations), missed), variations));
+                                withThresholds(withRemovableFaults(whole, whole, variations), missed), variations));
         SuspectLines suspects =
                 depth == Depth.FACTS || subject.scenario().system().isExternal()
                         ? null
@@ -189,11 +189,12 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 missed.get(0).metric().label(), result.source().seed(), progress);
         Focus none = new Focus(List.of(), "", List.of());
         int faults = result.plan().steps().size();
-        boolean quick =
-                faults < 2 || faults * (faults + 1L) / 2 * result.extent().events() <= MAX_REPEATED_EVENTS;
-        Ablation ablation = variations.within(
-                FAULTS,
-                () -> Ablation.of(withThresholds(withRemovableFaults(run, variations), missed), variations, quick));
+        Ablation ablation = variations.within(FAULTS, () -> {
+            FinishedRun start = measuredStart(run, missed, variations);
+            long events = start.result().extent().events();
+            boolean quick = faults < 2 || faults * (faults + 1L) / 2 * events <= MAX_REPEATED_EVENTS;
+            return Ablation.of(withThresholds(withRemovableFaults(run, start, variations), missed), variations, quick);
+        });
         return new Explanation(
                 signature,
                 result,
@@ -220,6 +221,22 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 LogExcerpt.explains(result) ? LogExcerpt.of(run.log()) : List.of());
     }
 
+    /** Returns a rerun that ends soon after the period of the limits, if it is much shorter and still fails. Otherwise, returns the run. */
+    private static FinishedRun measuredStart(FinishedRun run, List<Threshold> limits, RunVariations variations) {
+        Scenario executed = withThresholds(run.executedScenario(), limits);
+        long until = limits.stream()
+                .mapToLong(limit -> limit.metric().part().until())
+                .max()
+                .orElseThrow();
+        // The last requests of the period must have time to complete.
+        long extension = Math.max(MIN_EXTENSION, executed.workload().timeout());
+        if (until > executed.duration() / 2 - extension) {
+            return run;
+        }
+        FinishedRun start = variations.run(executed.withDuration(until + extension), RunOptions.LEAN.keepGoing(true));
+        return variations.fails(start.result()) ? start : run;
+    }
+
     private static Scenario withThresholds(Scenario scenario, List<Threshold> limits) {
         return scenario.withCriteria(scenario.checks(), scenario.goals(), limits);
     }
@@ -227,11 +244,15 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
     /**
      * Returns a scenario with one entry per executed fault. It keeps the written roles, so that a fault still hits the leader if another node
      * leads. A role that several nodes have is kept only if it selects the same node again.
+     *
+     * @param start the run, or a shorter rerun, whose duration the scenario gets
      */
-    private static Scenario withRemovableFaults(FinishedRun run, RunVariations variations) {
-        Scenario executed = run.executedScenario();
+    private static Scenario withRemovableFaults(FinishedRun run, FinishedRun start, RunVariations variations) {
+        Scenario expected = start.executedScenario();
+        Scenario executed = run.executedScenario().withDuration(expected.duration());
         for (boolean keepsAll : List.of(true, false)) {
-            Scenario written = run.executedWithRoles(role -> keepsAll || RoleRank.of(role) == RoleRank.FIRST);
+            Scenario written = run.executedWithRoles(role -> keepsAll || RoleRank.of(role) == RoleRank.FIRST)
+                    .withDuration(expected.duration());
             if (written.faults().equals(executed.faults())
                     || variations
                             .run(
@@ -240,7 +261,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                                             run.result().source().keepGoing()))
                             .executedScenario()
                             .faults()
-                            .equals(executed.faults())) {
+                            .equals(expected.faults())) {
                 return written;
             }
         }
