@@ -256,10 +256,7 @@ public final class LockTable {
 
     /** Returns the transactions that this one waits for, oldest first. */
     public List<TransactionId> waitsFor(TransactionId transaction) {
-        return waitsFor(transaction, new LinkedHashMap<>()).stream()
-                .sorted()
-                .distinct()
-                .toList();
+        return waitsFor(transaction, new LinkedHashMap<>());
     }
 
     /** Returns the blockers that a search has yet to visit, oldest first. {@code visited} has the search's queue index by object and mode. */
@@ -276,6 +273,11 @@ public final class LockTable {
             }
         }
         Collections.sort(blockers);
+        for (int i = blockers.size() - 1; i > 0; i--) {
+            if (blockers.get(i).equals(blockers.get(i - 1))) {
+                blockers.remove(i);
+            }
+        }
         return blockers;
     }
 

@@ -42,7 +42,7 @@ public record TransactionId(long age, NodeId coordinator, long number) implement
 
     @Override
     public int hashCode() {
-        return Long.hashCode(number) + coordinator.hashCode();
+        return 31 * Long.hashCode(number) + coordinator.hashCode();
     }
 
     @Override
