@@ -56,7 +56,7 @@ record RingPlots(BalanceAnalysis analysis) {
                     "The " + noun(space) + ": each node's arcs, and their sum"
                             + (analysis.current.hasReplicas() ? " (first replicas only)" : ""),
                     List.of(
-                            circle(part == 1 ? "all arcs" : "first " + Format.percent(part), arcs, part),
+                            circle(part == 1 ? "all arcs" : "first " + Format.percent(part) + ", magnified", arcs, part),
                             new Circle("sum by node", sums)),
                     List.of(part, 1.0),
                     named());
@@ -119,7 +119,8 @@ record RingPlots(BalanceAnalysis analysis) {
     }
 
     private static double shownPart(List<Arc> arcs) {
-        return arcs.size() <= MAX_ARCS ? 1 : arcs.get(MAX_ARCS - 1).to();
+        // Magnifying most of a ring would gain little.
+        return arcs.size() <= 2 * MAX_ARCS ? 1 : arcs.get(MAX_ARCS - 1).to();
     }
 
     /** Stretches the start of a ring to a full circle. */
