@@ -56,7 +56,10 @@ record RingPlots(BalanceAnalysis analysis) {
                     "The " + noun(space) + ": each node's arcs, and their sum"
                             + (analysis.current.hasReplicas() ? " (first replicas only)" : ""),
                     List.of(
-                            circle(part == 1 ? "all arcs" : "first " + Format.percent(part) + ", magnified", arcs, part),
+                            circle(
+                                    part == 1 ? "all arcs" : "first " + Format.percent(part) + ", magnified",
+                                    arcs,
+                                    part),
                             new Circle("sum by node", sums)),
                     List.of(part, 1.0),
                     named());

@@ -46,9 +46,11 @@ final class EdnReaderTest {
         EdnWriter.write(history, text);
 
         assertEquals(7, EdnReader.read(text.toString()).placeOf(0));
-        assertThrows(
-                UnreadableHistoryException.class,
-                () -> EdnReader.read(text.toString().replace(":place 7", ":place x")));
+        // A user's history may have a field with this name.
+        assertEquals(
+                1,
+                EdnReader.read(text.toString().replace(":place 7", ":place \"eu\""))
+                        .size());
     }
 
     @Test

@@ -97,6 +97,11 @@ public final class JdkMethods {
         return matcher.appendTail(replaced).toString();
     }
 
+    /** Returns the bytes that WebAssembly can address, because a page cannot ask for its limit. See {@link Runtime#maxMemory()}. */
+    public static long maxMemory(Runtime runtime) {
+        return 1L << 32;
+    }
+
     /** See {@link Matcher#results()}. */
     public static Stream<MatchResult> results(Matcher matcher) {
         List<MatchResult> results = new ArrayList<>();
