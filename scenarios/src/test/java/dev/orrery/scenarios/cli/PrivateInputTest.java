@@ -52,7 +52,7 @@ final class PrivateInputTest {
         assertNoCanary();
         List<Path> sweeps = files(".*/sweep/.*html");
         // Only the original sweep has run directories to link to.
-        String link = "<p>[^<]*<a href=\"../../0x0/report.html\">0x0</a></p>";
+        String link = "<p>[^<]*<a href=\"../../0x0/report.html#[^\"]*\">0x0</a></p><p class=\"note\">[^<]*</p>\n";
         assertEquals(
                 Files.readString(sweeps.get(0)).replaceFirst(link, ""),
                 Files.readString(sweeps.get(1)).replaceFirst(link, ""));

@@ -44,7 +44,7 @@ final class ReportHeadersTest {
     @Test
     void sweepStartsWithTheValueOfAMissedLimit() throws IOException {
         execute("sweep", "--seeds", "1..1", "--set", MISSED);
-        assertTrue(page("sweep").split("</header>", 2)[0].contains("worst &gt;=300ms with seed 0x1"));
+        assertTrue(page("sweep").split("</section>", 2)[0].contains("worst &gt;=300ms with seed 0x1"));
     }
 
     @Test

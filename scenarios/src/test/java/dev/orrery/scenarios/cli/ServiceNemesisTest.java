@@ -19,11 +19,11 @@ final class ServiceNemesisTest extends ServiceRuns {
         run(0, """
                 %s
                 name: own
-                duration: 300s
+                duration: 900s
                 services:
                   s: {command: 'echo I am {self}; sleep 999', replicas: 5, roles: {leader: am s-2}}
                   other: {command: sleep 999}
-                test: sleep 300
+                test: sleep 900
                 nemesis: {swarm: false, for: 1s, %s}
                 """.formatted(header, nemesis));
         return faults();
@@ -37,7 +37,7 @@ final class ServiceNemesisTest extends ServiceRuns {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', 0.55", "'# stored with the defaults of orrery 0.6.0', 0.1"})
+    @CsvSource({"'', 0.5", "'# stored with the defaults of orrery 0.6.0', 0.1"})
     void halfOfTheFaultsTargetTheLeader(String header, double share) throws Exception {
         List<String> pauses = faults(header, "profile: crashes, budget: {lost: 0}").stream()
                 .filter(fault -> fault.matches("(pause|stop|slow): .*"))

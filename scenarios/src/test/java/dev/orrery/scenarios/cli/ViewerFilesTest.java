@@ -63,7 +63,7 @@ final class ViewerFilesTest {
                 .resolveSibling("sweep/0x0..0x1");
         assertEquals(
                 List.of(true, true),
-                found("href=\"(\\.[^\"]+)", Files.readString(sweep.resolve(RunFolder.REPORT))).stream()
+                found("href=\"(\\.[^\"#]+)", Files.readString(sweep.resolve(RunFolder.REPORT))).stream()
                         .map(link -> Files.isRegularFile(sweep.resolve(link)))
                         .toList());
     }

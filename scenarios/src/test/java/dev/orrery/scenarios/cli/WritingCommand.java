@@ -12,6 +12,7 @@ enum WritingCommand {
     NEW("new mine --out ~/out", "", "mine.yaml"),
     RUN("run IN --seed 7 --out ~/out", "pass.yaml", "pass/0x7/report.html"),
     STUDY("run IN --seed 7 --out ~/out", "study.yaml", "rings/0x7/report.html"),
+    RUN_JUNIT("run IN --seed 7 --out ~/runs --junit ~/out/junit.xml", "pass.yaml", "junit.xml"),
     SWEEP("sweep IN --seeds 2 --out ~/out", "pass.yaml", "pass/sweep/0x0..0x1/summary.json"),
     SWEEP_JUNIT("sweep IN --seeds 2 --out ~/runs --junit ~/out/junit.xml", "pass.yaml", "junit.xml"),
     SWEEP_CASES(
