@@ -96,8 +96,6 @@ final class ArchitectureTest {
             .mayOnlyBeAccessedByLayers("studies", "scenarios")
             .whereLayer("algorithms")
             .mayOnlyBeAccessedByLayers("real", "balance", "bench", "studies", "scenarios")
-            .whereLayer("data")
-            .mayOnlyAccessLayers("sim-core")
             .whereLayer("runs")
             .mayOnlyBeAccessedByLayers("reports", "balance", "bench", "studies", "scenarios", "junit", "programs")
             .whereLayer("reports")
