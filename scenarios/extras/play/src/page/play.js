@@ -25,7 +25,8 @@ class Play {
   // Begins with a scenario, which may be an edited lesson. Returns true on success, and otherwise the result of compute.
   async load({ scenario, changes = [], at = undefined, hasShortNames = false, lesson = undefined }) {
     const original = await this.compute(scenario, []);
-    const run = original && changes.length > 0 ? await this.compute(scenario, changes) : original;
+    if (!original) return original;
+    const run = changes.length > 0 ? await this.compute(scenario, changes) : original;
     if (!run) return run;
     this.scenario = scenario;
     this.lessons.choose(lesson);

@@ -397,13 +397,6 @@ public final class HistoryAssembler {
         throw text.error(event.placeOf(name), ":" + name + " is not a number of nanoseconds");
     }
 
-    private long number(RecordedEvent event, String name) throws UnreadableHistoryException {
-        if (event.get(name) instanceof Long number && number >= 0) {
-            return number;
-        }
-        throw text.error(event.placeOf(name), ":" + name + " is not a non-negative number");
-    }
-
     private static String who(RecordedEvent event) {
         return "process " + EdnWriter.text(event.get("process"));
     }
