@@ -16,7 +16,7 @@
 
   <properties>
     <teavm.version>0.16.0</teavm.version>
-    <commonmark.version>0.24.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <pngtastic.version>1.8</pngtastic.version>
     <!-- That of TeaVM. -->
     <asm.version>9.10.1</asm.version>
