@@ -695,6 +695,7 @@
 
     <!--
       The format check, Error Prone and NullAway: `mvn -Plint clean test-compile`. Without `clean`, up-to-date classes are not checked.
+      .ci/lint fails on each warning, unless .ci/lint-exempt lists the file as older than the check.
       These tools use the compiler's internals, and each JDK adds warnings, so in the default build a new JDK would break users' builds.
     -->
     <profile>
@@ -720,10 +721,11 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
-                  <arg>-Werror</arg>
+                  <arg>-Xmaxwarns</arg>
+                  <arg>10000</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.orrery -XepExcludedPaths:.*/generated-test-sources/.*</arg>
+                  <arg>-Xplugin:ErrorProne -XepAllErrorsAsWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.orrery -XepExcludedPaths:.*/generated-test-sources/.*</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>

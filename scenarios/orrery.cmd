@@ -46,17 +46,17 @@ rem The JVM's own warnings would go to standard output, which is for results.
 "%java%" %collector% -XX:-OmitStackTraceInFastThrow -Xlog:disable -Xlog:all=error:stderr "-Dorrery.command=%typed%" -cp "%jar%" dev.orrery.scenarios.cli.Orrery %*
 exit /b %errorlevel%
 
-rem Sets the variable java to the given program, if that is Java 17 or later.
+rem Sets the variable java to the given program, if that is Java 25 or later.
 :try_java
 set "major=0"
 for /f "tokens=2,3" %%u in ('call "%~1" -version 2^>^&1') do if "%%u"=="version" for /f "delims=.- " %%m in ("%%~v") do set "major=%%m"
-if %major% geq 17 set "java=%~1"
+if %major% geq 25 set "java=%~1"
 exit /b 0
 
 :no_java
-echo orrery: Java 17 or later is required; set JAVA_HOME, or install it from https://adoptium.net 1>&2
+echo orrery: Java 25 or later is required; set JAVA_HOME, or install it from https://adoptium.net 1>&2
 exit /b 70
 
 :no_maven
-echo orrery: Maven 3.8 or later is required to build the program: https://maven.apache.org/install.html 1>&2
+echo orrery: Maven 3.10 or later is required to build the program: https://maven.apache.org/install.html 1>&2
 exit /b 70

@@ -22,7 +22,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        java: [17, 21, 25]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
@@ -30,8 +29,9 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
+      - uses: ./.github/maven
       - name: Build and start through Apple's java stub, without JAVA_HOME
         if: runner.os == 'macOS'
         timeout-minutes: 15
@@ -43,7 +43,7 @@ jobs:
       - uses: actions/upload-artifact@v4
         if: failure()
         with:
-          name: test-reports-${{ matrix.os }}-${{ matrix.java }}
+          name: test-reports-${{ matrix.os }}
           path: '**/target/*-reports'
 
   # The arguments of .ci/run for each job: none for a change, and one part for each job every night or on request.
@@ -76,18 +76,16 @@ jobs:
     env:
       LANG: C.UTF-8
     steps:
-      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git maven procps unzip
+      - run: apt-get update && apt-get install -y --no-install-recommends bzip2 ca-certificates curl git procps unzip
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: |
-            21
-            25
-            17
+          java-version: 25
+      - uses: ./.github/maven
       - uses: actions/setup-node@v4
         with:
-          node-version: 20
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

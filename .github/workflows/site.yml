@@ -22,8 +22,9 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
+      - uses: ./.github/maven
       - id: pages
         uses: actions/configure-pages@v5
       - name: Test the claims of the articles

@@ -45,7 +45,8 @@ record Clone(Path home) {
     }
 
     /** Returns the environment of a user with this JDK. */
-    Map<String, String> environment(Path jdk) {
+    Map<String, String> environment() {
+        Path jdk = Path.of(System.getProperty("java.home"));
         return Map.of(
                 "PATH",
                         String.join(
@@ -69,8 +70,7 @@ record Clone(Path home) {
     /** Runs a bash script that must succeed. */
     Program.Outcome succeeds(Path directory, String script) throws IOException, InterruptedException {
         List<String> words = List.of("bash", "-ec", "umask 077\n" + script);
-        Program.Outcome outcome =
-                new Program(words, directory, environment(Path.of(System.getProperty("java.home")))).run();
+        Program.Outcome outcome = new Program(words, directory, environment()).run();
         assertEquals(0, outcome.exitCode(), () -> script + outcome);
         return outcome;
     }

@@ -8,14 +8,12 @@ import dev.orrery.scenarios.golden.GoldenFile;
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
 import dev.orrery.scenarios.project.ReadmeIT;
-import dev.orrery.scenarios.project.SecondJdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicNode;
-import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -142,17 +139,8 @@ final class CloneTest {
         String name = example.getFileName().toString();
         Path alone = Files.move(
                 example, Files.createTempDirectory(clone.home(), "user").resolve(name));
-        Path pom = alone.resolve("pom.xml");
-        Optional<Path> java = Files.exists(pom) && Files.readString(pom).contains("orrery-programs")
-                ? SecondJdk.find()
-                : Optional.of(ProjectFiles.java());
-        if (java.isEmpty()) {
-            // Skips the example with a message.
-            return DynamicTest.dynamicTest(name, SecondJdk::java);
-        }
-        Path jdk = java.orElseThrow().resolve("../..").normalize();
         return DynamicContainer.dynamicContainer(
-                name, ReadmeIT.commands(List.of("examples/" + name + "/README.md"), alone, clone.environment(jdk)));
+                name, ReadmeIT.commands(List.of("examples/" + name + "/README.md"), alone, clone.environment()));
     }
 
     @Test

@@ -84,9 +84,8 @@ final class SimulationThread extends Thread implements Progress {
         activity.sample(getState() == State.RUNNABLE && !isPolling, cpuNanos());
     }
 
-    @SuppressWarnings("deprecation") // JDK 17 has no threadId.
     private long cpuNanos() {
-        return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(getId()) : 0;
+        return THREADS.isThreadCpuTimeSupported() ? THREADS.getThreadCpuTime(threadId()) : 0;
     }
 
     private void charge(long nanos) {

@@ -7,7 +7,6 @@ import dev.orrery.scenarios.golden.GoldenFile;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.project.Program;
 import dev.orrery.scenarios.project.ProjectFiles;
-import dev.orrery.scenarios.project.SecondJdk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,10 +101,9 @@ final class DeterminismTest {
 
     /** Another virtual machine, which runs the scenarios in reverse order. */
     record Machine(Program.Started program) {
-        /** Starts a later JDK with other settings and the optimizing compiler. */
+        /** Starts a JVM with other settings and the optimizing compiler. */
         static Machine elsewhere(List<String> scenarios) throws IOException {
             return start(
-                    SecondJdk.find().orElse(ProjectFiles.java()),
                     scenarios,
                     "-Duser.language=tr",
                     "-Duser.country=TR",
@@ -114,9 +112,10 @@ final class DeterminismTest {
                     "-Dline.separator=\r\n");
         }
 
-        static Machine start(Path java, List<String> scenarios, String... options) throws IOException {
+        static Machine start(List<String> scenarios, String... options) throws IOException {
             String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-            List<String> words = new ArrayList<>(List.of(java.toString(), "-XX:+UseSerialGC", "-cp", classPath));
+            List<String> words =
+                    new ArrayList<>(List.of(ProjectFiles.java().toString(), "-XX:+UseSerialGC", "-cp", classPath));
             words.addAll(List.of(options));
             words.add(Fingerprints.class.getName());
             words.addAll(scenarios);

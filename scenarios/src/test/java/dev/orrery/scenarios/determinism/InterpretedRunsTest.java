@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.determinism.DeterminismTest.Machine;
 import dev.orrery.scenarios.library.Library;
-import dev.orrery.scenarios.project.ProjectFiles;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,7 @@ final class InterpretedRunsTest {
     @Test
     void interpretedRunsEqualCompiledOnes() throws Exception {
         List<String> some = DeterminismTest.some(Library.names());
-        Machine interpreter = Machine.start(ProjectFiles.java(), some, "-Xint");
+        Machine interpreter = Machine.start(some, "-Xint");
         assertEquals(Fingerprints.of(some, false), interpreter.fingerprints());
     }
 }

@@ -28,11 +28,6 @@ final class JarIT {
     }
 
     @Test
-    void jarGivesTheSameRunOnALaterJdk() throws Exception {
-        assertEquals(version(ProjectFiles.java()), version(SecondJdk.java()));
-    }
-
-    @Test
     void jarContainsMergedServicesAndLicences() throws IOException {
         try (JarFile jar = new JarFile(ProjectFiles.jar().toFile())) {
             List<String> names = jar.stream().map(ZipEntry::getName).toList();

@@ -37,9 +37,8 @@ final class LauncherTest {
             #!/bin/sh
             for word in "$@"; do
                 [ "$word" != -XshowSettings:properties ] || exec echo "    java.home = ${0%/bin/*}"
-                case ${dumps-}$word in
-                    -Xshare:dump) dumps=yes && echo >>"$0.archived" ;;
-                    yes-XX:SharedArchiveFile=*) ${ARCHIVE-echo classes} >"${word#*=}" || exit ;;
+                case $word in
+                    -XX:AOTCacheOutput=*) echo >>"$0.archived" && ${ARCHIVE-echo classes} >"${word#*=}" || exit ;;
                 esac
                 printf '%s\\n' "$word"
             done
@@ -63,7 +62,7 @@ final class LauncherTest {
         Files.copy(Path.of("java-options.txt"), launcher.resolveSibling("java-options.txt"));
         java = Files.createDirectories(folder.resolve("jdk/bin")).resolve("java");
         executable(java, STAND_IN);
-        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(folder.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
     }
 
     @ParameterizedTest
@@ -87,6 +86,11 @@ final class LauncherTest {
         assertEquals(
                 archive(launch(cache)).orElseThrow(), archive(launch(cache)).orElseThrow());
         assertEquals(1, attemptsToArchive());
+    }
+
+    @Test
+    void usersOwnChoiceOfAnArchiveReplacesTheLaunchers() throws Exception {
+        assertEquals(Optional.empty(), archive(launch(Map.of("JAVA_TOOL_OPTIONS", "-Xshare:off"))));
     }
 
     @Test
@@ -224,7 +228,7 @@ final class LauncherTest {
         Path stubs = Files.createDirectories(folder.resolve("usr/bin"));
         executable(stubs.resolve("java"), """
                 #!/bin/sh
-                echo 'openjdk version "17.0.1"'
+                echo 'openjdk version "25.0.1"'
                 echo '    java.home = %s'
                 """.formatted(folder.resolve("jdk")));
         String path = stubs + File.pathSeparator + System.getenv("PATH");
@@ -272,7 +276,7 @@ final class LauncherTest {
 
     private static Optional<Path> archive(List<String> words) {
         return words.stream()
-                .filter(word -> word.startsWith("-XX:SharedArchiveFile="))
+                .filter(word -> word.startsWith("-XX:AOTCache="))
                 .map(word -> Path.of(word.substring(word.indexOf('=') + 1)))
                 .findFirst();
     }

@@ -66,7 +66,7 @@ final class Coroutine {
             LockSupport.parkNanos(this, WATCH_NANOS);
             if (isRunning && System.nanoTime() - watchFrom >= 0) {
                 // Processor time, so that a busy machine fails no program.
-                long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+                long used = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
                 begun = begun < 0 ? used : begun;
                 if (used - begun >= 2 * ProgramServer.PATIENCE.toNanos()) {
                     return false;

@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
+import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -67,17 +68,16 @@ public final class Terminal {
         return isOutput() && !"dumb".equals(environment.get("TERM"));
     }
 
-    @SuppressWarnings("SystemConsoleNull") // Console.isTerminal needs Java 22.
     private static boolean is(String stream) {
         // On Windows, picocli takes TERM=xterm for a terminal even if the output is redirected.
         return TERMINALS == null
-                ? System.console() != null && Ansi.AUTO.enabled()
+                ? System.console() instanceof Console console && console.isTerminal() && Ansi.AUTO.enabled()
                 : List.of(TERMINALS.split(",", -1)).contains(stream);
     }
 
     /** Returns the charset of {@code stdout} or {@code stderr}; ASCII if it is unknown. */
     public static Charset charset(String stream) {
-        for (String property : List.of(stream + ".encoding", "sun." + stream + ".encoding", "native.encoding")) {
+        for (String property : List.of(stream + ".encoding", "native.encoding")) {
             String name = System.getProperty(property);
             if (name != null && Charset.isSupported(name)) {
                 return Charset.forName(name);

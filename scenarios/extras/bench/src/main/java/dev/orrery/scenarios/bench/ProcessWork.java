@@ -43,14 +43,6 @@ final class ProcessWork implements Work {
         this.size = size;
         this.words = List.of(words);
         runOne();
-        awaitArchive();
-    }
-
-    /** Waits for the archive of classes, which the first start of a program creates in the background. */
-    private static void awaitArchive() {
-        ProcessHandle.allProcesses()
-                .filter(process -> process.info().commandLine().orElse("").contains("start.ClassArchive"))
-                .forEach(process -> process.onExit().join());
     }
 
     @Override
