@@ -80,7 +80,8 @@
     <fastcsv.version>4.4.1</fastcsv.version>
     <hash4j.version>0.32.0</hash4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>3.3.1</jackson.version>
+    <!-- Users' tests share this class path. The YAML module 3.3 fails with the jackson-core 3.1 that Spring Boot 4.2 and Vert.x bring. -->
+    <jackson.version>3.2.4</jackson.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>

@@ -253,7 +253,7 @@
           <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
-            <version>2.23</version>
+            <version>2.21</version>
           </dependency>
         </dependencies>
       </dependencyManagement>

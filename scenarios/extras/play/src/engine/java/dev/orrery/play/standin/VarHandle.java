@@ -2,9 +2,8 @@ package dev.orrery.play.standin;
 
 import java.nio.ByteOrder;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
-/** Stands for a {@link java.lang.invoke.VarHandle} that reads and writes numbers in byte arrays, or the elements of an array of objects. */
+/** Stands for a {@link java.lang.invoke.VarHandle} that reads and writes numbers in byte arrays. */
 public final class VarHandle {
     static final VarHandle BIG_ENDIAN = new VarHandle(true);
     private static final VarHandle LITTLE_ENDIAN = new VarHandle(false);
@@ -18,31 +17,6 @@ public final class VarHandle {
     /** See {@link java.lang.invoke.MethodHandles#byteArrayViewVarHandle}. The type of numbers follows from each call. */
     public static VarHandle byteArrayViewVarHandle(Class<?> numbers, ByteOrder order) {
         return order == ByteOrder.BIG_ENDIAN ? BIG_ENDIAN : LITTLE_ENDIAN;
-    }
-
-    /** See {@link java.lang.invoke.MethodHandles#arrayElementVarHandle}. A page has one thread, so every access is atomic. */
-    public static VarHandle arrayElementVarHandle(Class<?> array) {
-        return BIG_ENDIAN;
-    }
-
-    public @Nullable Object getVolatile(@Nullable Object[] elements, int index) {
-        return elements[index];
-    }
-
-    public @Nullable Object getAndSet(@Nullable Object[] elements, int index, @Nullable Object element) {
-        Object before = elements[index];
-        elements[index] = element;
-        return before;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // The original compares identities.
-    public boolean compareAndSet(
-            @Nullable Object[] elements, int index, @Nullable Object expected, @Nullable Object element) {
-        if (elements[index] != expected) {
-            return false;
-        }
-        elements[index] = element;
-        return true;
     }
 
     public long getLong(byte[] bytes, int at) {
