@@ -41,7 +41,7 @@
       <artifactId>orrery-junit</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- Runs the tests in a process of a later JDK. -->
+    <!-- Runs the tests in a separate process with the agent. -->
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>

@@ -144,7 +144,7 @@ public final class Machines {
     }
 
     static void version() {
-        print(Runtime.version().feature() >= 21);
+        print(Runtime.version().feature() >= 25);
         print(System.getProperty("java.vm.specification.vendor"));
     }
 

@@ -6,7 +6,7 @@ import java.lang.foreign.*;
 import java.nio.channels.*;
 import java.nio.file.*;
 
-/** Parts of the JDK that JDK 21 does not have. */
+/** Recent additions to the JDK, such as scoped values and foreign memory. */
 public final class Recent {
     private Recent() {}
 

@@ -9,15 +9,17 @@ import dev.orrery.programs.Journal;
 import dev.orrery.programs.MachineSettings;
 import dev.orrery.programs.Program;
 import dev.orrery.sim.random.Seed;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** Tests of native calls and of static initializers that wait. {@code JdkTest} runs them on a later JDK with the agent. */
+/** Tests of native calls and of static initializers that wait. {@code JdkTest} runs them in a process with the agent. */
 public final class JdkTrials {
     private static final long PAUSE_NANOS = 100_000_000;
 
@@ -57,25 +59,11 @@ public final class JdkTrials {
         Thread.currentThread().join();
     }
 
-    private static Class<?> foreign(String name) throws ClassNotFoundException {
-        return Class.forName("java.lang.foreign." + name);
-    }
-
-    /** Prepares a call of a C function that returns an int. It uses reflection, because this class is compiled for JDK 17. */
-    private static MethodHandle function(String name) throws ReflectiveOperationException {
-        Object linker = foreign("Linker").getMethod("nativeLinker").invoke(null);
-        Object library = foreign("Linker").getMethod("defaultLookup").invoke(linker);
-        Optional<?> symbol = (Optional<?>)
-                foreign("SymbolLookup").getMethod("find", String.class).invoke(library, name);
-        Object parameters = Array.newInstance(foreign("MemoryLayout"), 0);
-        Object type = foreign("FunctionDescriptor")
-                .getMethod("of", foreign("MemoryLayout"), parameters.getClass())
-                .invoke(null, foreign("ValueLayout").getField("JAVA_INT").get(null), parameters);
-        Object options = Array.newInstance(foreign("Linker$Option"), 0);
-        return (MethodHandle) foreign("Linker")
-                .getMethod(
-                        "downcallHandle", foreign("MemorySegment"), foreign("FunctionDescriptor"), options.getClass())
-                .invoke(linker, symbol.orElseThrow(), type, options);
+    /** Prepares a call of a C function that returns an int. */
+    private static MethodHandle function(String name) {
+        Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().findOrThrow(name), FunctionDescriptor.of(ValueLayout.JAVA_INT));
     }
 
     private static String call(MethodHandle function) {

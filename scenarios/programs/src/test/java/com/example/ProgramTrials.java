@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
-/** Tests that need a later JDK and the agent; {@code ProgramsTest} runs them in a process that has both. */
+/** Tests that need the agent. {@code ProgramsTest} runs them in a process that has it. */
 public final class ProgramTrials {
     private static final Seed SEED = new Seed(7);
 
@@ -386,7 +386,6 @@ public final class ProgramTrials {
         assertEquals(once, run((self, all) -> Facilities.hashes(), SEED));
     }
 
-    /** Before JDK 24, its thread waits in a monitor of the JDK. */
     @Test
     void httpServerWaitsForTheBodyOfARequest() {
         assertEquals(

@@ -38,7 +38,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Tests that a boot with reused classes finds nothing of an earlier boot. {@code JdkTest} runs them on a later JDK with the agent. */
+/** Tests that a boot with reused classes finds nothing of an earlier boot. {@code JdkTest} runs them in a process with the agent. */
 // The mutable static state is the subject, and some members exist only for their effect on initialization.
 @SuppressWarnings({"MutablePublicArray", "UnnecessaryStringBuilder", "UnusedMethod", "UnusedVariable"})
 public final class ReuseTrials {

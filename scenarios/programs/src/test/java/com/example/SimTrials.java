@@ -55,7 +55,7 @@ import javax.naming.NamingException;
 import javax.naming.directory.InitialDirContext;
 import org.junit.jupiter.api.Test;
 
-/** What a test can do with a {@link Sim}. All runs have seed 0 unless they name another. {@code ProgramsTest} runs these tests on a later JDK. */
+/** What a test can do with a {@link Sim}. All runs have seed 0 unless they name another. {@code ProgramsTest} runs these tests in a process with the agent. */
 // A simulated host has one address, and a fault needs no use inside its block.
 @SuppressWarnings({"AddressSelection", "try"})
 public final class SimTrials {

@@ -39,7 +39,7 @@ import java.util.stream.IntStream;
 import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Test;
 
-/** Correct programs pass, and wrong programs fail. {@code ProgramsTest} runs these tests on a later JDK with the agent. */
+/** Correct programs pass, and wrong programs fail. {@code ProgramsTest} runs these tests in a process with the agent. */
 // A simulated host has one address.
 @SuppressWarnings("AddressSelection")
 public final class VerdictTrials {

@@ -30,16 +30,7 @@ final class HttpCalls {
         } catch (InterruptedException interrupted) {
             throw new InterruptedIOException(interrupted.toString());
         } finally {
-            close(client);
-        }
-    }
-
-    private static void close(HttpClient client) throws IOException {
-        try {
-            // The method exists since JDK 21, which programs need, but this code is compiled for JDK 17.
-            HttpClient.class.getMethod("shutdownNow").invoke(client);
-        } catch (ReflectiveOperationException missing) {
-            throw new IOException(missing);
+            client.shutdownNow();
         }
     }
 }

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -114,12 +113,6 @@ final class ProcessState {
                     Properties copy = new Properties();
                     copy.putAll((Properties) Objects.requireNonNull(usual));
                     yield copy;
-                }
-                case "java/util/concurrent/CompletableFuture$Delayer.delayer" -> {
-                    ScheduledThreadPoolExecutor delayer = new ScheduledThreadPoolExecutor(
-                            1, ((ScheduledThreadPoolExecutor) Objects.requireNonNull(usual)).getThreadFactory());
-                    delayer.setRemoveOnCancelPolicy(true);
-                    yield delayer;
                 }
                 case "javax/net/ssl/SSLContext.defaultContext" -> SSLContext.getInstance("Default");
                 case "sun/security/ssl/SSLContextImpl$DefaultManagersHolder.keyManagers" ->

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * The programs of the package {@code comparison} print in a simulation what they print on the JDK. What JDK 25 prints is in {@code
- * src/comparison/jdk25.txt}, and what JDK 21 prints otherwise in {@code jdk21.txt}; the differences that are accepted are in {@code differences.txt}, each with its reason.
+ * src/comparison/jdk25.txt}. The differences that are accepted are in {@code differences.txt}, each with its reason.
  */
 final class ComparisonTest {
     static final Path FOLDER = Path.of("src/comparison");
@@ -38,43 +38,37 @@ final class ComparisonTest {
         return programs;
     }
 
-    /** Returns the lines that a JDK prints for each program that it can run. */
-    static Map<String, String> recorded(LaterJdk jdk) throws IOException {
-        Map<String, String> recorded = read(FOLDER.resolve("jdk25.txt"));
-        if (jdk.isOld()) {
-            recorded.keySet().removeIf(name -> name.startsWith("Recent."));
-            recorded.putAll(read(FOLDER.resolve("jdk21.txt")));
-        }
-        return recorded;
+    /** Returns the lines that the JDK prints for each program. */
+    static Map<String, String> recorded() throws IOException {
+        return read(FOLDER.resolve("jdk25.txt"));
     }
 
     /** Compiles the programs, and returns the folder of their classes. */
-    static Path compile(LaterJdk jdk) throws Exception {
+    static Path compile() throws Exception {
+        Processes.assumeLinux();
         Path classes = Files.createTempDirectory(Path.of("target"), "comparison");
         List<String> command = new ArrayList<>(List.of(
-                jdk.program("javac"),
+                Processes.tool("javac"),
                 "-J-XX:+UseSerialGC",
                 "-J-XX:TieredStopAtLevel=1",
                 "-nowarn",
                 "-Xlint:none",
                 "-d",
                 classes.toString()));
-        boolean isOld = jdk.isOld();
         try (Stream<Path> files = Files.walk(FOLDER)) {
-            files.map(Path::toString)
-                    .filter(file -> file.endsWith(".java") && !(isOld && file.endsWith("Recent.java")))
-                    .forEach(command::add);
+            files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(command::add);
         }
-        LaterJdk.run(command, /* minutes= */ 1);
+        Processes.run(command, /* minutes= */ 1);
         return classes;
     }
 
     /** Returns the lines that programs print in a simulation; of all programs if none is named. */
-    static Map<String, String> simulate(LaterJdk jdk, Path classes, String... names) throws Exception {
+    static Map<String, String> simulate(Path classes, String... names) throws Exception {
         Path report = Files.createTempFile(Path.of("target"), "comparison", ".txt");
         List<String> arguments = new ArrayList<>(List.of(classes.toString(), report.toString()));
         arguments.addAll(List.of(names));
-        jdk.simulate(SimulatedPrograms.class, classes.toString(), /* minutes= */ 5, arguments.toArray(String[]::new));
+        Processes.simulate(
+                SimulatedPrograms.class, classes.toString(), /* minutes= */ 5, arguments.toArray(String[]::new));
         return read(report);
     }
 
@@ -83,32 +77,22 @@ final class ComparisonTest {
     @Tag("long")
     @Tag("programs")
     List<DynamicTest> someProgramsPrintInASimulationWhatTheyPrintOnTheJdk() throws Exception {
-        List<String> names = List.copyOf(read(FOLDER.resolve("jdk25.txt")).keySet());
-        return compare(
-                LaterJdk.find(),
-                IntStream.range(0, names.size())
-                        .filter(index -> index % 4 == 0)
-                        .mapToObj(names::get)
-                        .filter(name -> !name.startsWith("Recent."))
-                        .toArray(String[]::new));
+        List<String> names = List.copyOf(recorded().keySet());
+        return compare(IntStream.range(0, names.size())
+                .filter(index -> index % 4 == 0)
+                .mapToObj(names::get)
+                .toArray(String[]::new));
     }
 
     @TestFactory
     @Tag("long")
     @Tag("programs")
     List<DynamicTest> programsPrintInASimulationWhatTheyPrintOnTheJdk() throws Exception {
-        return compare(LaterJdk.find());
+        return compare();
     }
 
-    @TestFactory
-    @Tag("long")
-    @Tag("programs")
-    List<DynamicTest> programsPrintInASimulationWhatTheyPrintOnJdk21() throws Exception {
-        return compare(LaterJdk.oldest());
-    }
-
-    private static List<DynamicTest> compare(LaterJdk jdk, String... names) throws Exception {
-        return compare(recorded(jdk), simulate(jdk, compile(jdk), names));
+    private static List<DynamicTest> compare(String... names) throws Exception {
+        return compare(recorded(), simulate(compile(), names));
     }
 
     static List<DynamicTest> compare(Map<String, String> expected, Map<String, String> simulated) throws IOException {

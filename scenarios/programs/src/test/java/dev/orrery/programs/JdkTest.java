@@ -8,22 +8,22 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
-/** Runs {@link JdkTrials}, {@link ClassPathTrials} and {@link ReuseTrials} on a later JDK with the agent. */
+/** Runs {@link JdkTrials}, {@link ClassPathTrials} and {@link ReuseTrials} in a process with the agent. */
 @Tag("long")
 @Tag("programs")
 final class JdkTest {
     @TestFactory
-    List<DynamicTest> nativeCallsAndInitializersOnALaterJdk() throws Exception {
+    List<DynamicTest> nativeCallsAndInitializers() throws Exception {
         return ProgramsTest.run(JdkTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
-    List<DynamicTest> classPathResourcesOnALaterJdk() throws Exception {
+    List<DynamicTest> classPathResources() throws Exception {
         return ProgramsTest.run(ClassPathTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
-    List<DynamicTest> reusedClassesOnALaterJdk() throws Exception {
+    List<DynamicTest> reusedClasses() throws Exception {
         return ProgramsTest.run(ReuseTrials.class, /* minutes= */ 5);
     }
 }

@@ -7,7 +7,6 @@ import dev.orrery.junit.SimulationTest;
 import dev.orrery.junit.Trial;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Linux;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -53,10 +52,9 @@ final class OtherPlatformsTest {
     void testsAreSkippedWithTheReason(boolean withAgent) throws Exception {
         List<String> options = new ArrayList<>(Linux.isHost() ? List.of("-Dos.name=Mac OS X") : List.of());
         if (withAgent) {
-            options.add("-javaagent:" + LaterJdk.agent());
+            options.add("-javaagent:" + Processes.agent());
         }
-        String printed = new LaterJdk(Path.of(System.getProperty("java.home")))
-                .run(options, ProgramsTest.class, "", /* minutes= */ 5, Trials.class.getName());
+        String printed = Processes.run(options, ProgramsTest.class, "", /* minutes= */ 5, Trials.class.getName());
         assertEquals(
                 4,
                 printed.lines()

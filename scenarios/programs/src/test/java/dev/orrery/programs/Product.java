@@ -31,7 +31,7 @@ record Product(String name, Path source, List<String> artifacts) {
     /** Returns the options of a process that starts with the agent, and does not verify classes. */
     static List<String> fast() throws IOException {
         return List.of(
-                "-javaagent:" + LaterJdk.agent(), "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+                "-javaagent:" + Processes.agent(), "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
     }
 
     /** Returns the options of a process that loads the agent later, verifies the rewritten classes, and has another number of processors. */
@@ -39,7 +39,7 @@ record Product(String name, Path source, List<String> artifacts) {
         return List.of("-XX:ActiveProcessorCount=" + (Runtime.getRuntime().availableProcessors() + 5));
     }
 
-    /** Returns the options that restore the JVM's defaults, which {@link LaterJdk} overrides. */
+    /** Returns the options that restore the JVM's defaults, which {@link Processes} overrides. */
     static List<String> defaults() {
         return List.of("-XX:-UseSerialGC", "-XX:TieredStopAtLevel=4");
     }
@@ -156,7 +156,7 @@ record Product(String name, Path source, List<String> artifacts) {
                         "<packaging>pom</packaging><modules>"
                                 + elements(products, product -> "<module>" + product.module() + "</module>")
                                 + "</modules>"));
-        LaterJdk.run(
+        Processes.run(
                 List.of(
                         Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(),
                         "-B",
@@ -164,19 +164,19 @@ record Product(String name, Path source, List<String> artifacts) {
                         "-f",
                         POMS.toString(),
                         "-Dmaven.repo.local=" + System.getProperty("maven.repo.local"),
-                        "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath",
+                        "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath",
                         "-Dmdep.outputFile=classpath.txt"),
                 /* minutes= */ 5);
     }
 
     /** Compiles this program, and returns its class path. */
-    String compile(LaterJdk jdk) throws Exception {
+    String compile() throws Exception {
         Path folder = POMS.resolve(module());
         String path = Files.readString(folder.resolve("classpath.txt"));
         Path classes = Files.createDirectories(folder.resolve("classes"));
-        LaterJdk.run(
+        Processes.run(
                 List.of(
-                        jdk.program("javac"),
+                        Processes.tool("javac"),
                         "-J-XX:+UseSerialGC",
                         "-J-XX:TieredStopAtLevel=1",
                         "-nowarn",
@@ -195,10 +195,10 @@ record Product(String name, Path source, List<String> artifacts) {
     }
 
     /** Runs this program with some seeds, one after the other in one process with these options. */
-    List<Run> run(LaterJdk jdk, String path, List<String> options, List<String> seeds) throws Exception {
+    List<Run> run(String path, List<String> options, List<String> seeds) throws Exception {
         String[] arguments =
                 Stream.concat(Stream.of(path, name), seeds.stream()).toArray(String[]::new);
-        String printed = jdk.run(options, ProductRuns.class, path, /* minutes= */ 12, arguments);
+        String printed = Processes.run(options, ProductRuns.class, path, /* minutes= */ 12, arguments);
         List<Run> runs = matches(printed, "^seed (\\d+), (\\d+) ms, (\\d+) classes: (.*)$")
                 .map(line -> new Run(
                         line.group(1), Long.parseLong(line.group(2)), Long.parseLong(line.group(3)), line.group(4)))

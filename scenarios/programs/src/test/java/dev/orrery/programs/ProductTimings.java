@@ -22,11 +22,10 @@ final class ProductTimings {
     }
 
     private static void print(Product product, int seeds) throws Exception {
-        LaterJdk jdk = LaterJdk.find();
+        Processes.assumeLinux();
         Product.resolve(List.of(product));
         List<Product.Run> runs = product.run(
-                jdk,
-                product.compile(jdk),
+                product.compile(),
                 Product.defaults(),
                 IntStream.range(0, seeds).mapToObj(Integer::toString).toList());
         LongSummaryStatistics later =

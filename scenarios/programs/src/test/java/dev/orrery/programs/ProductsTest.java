@@ -47,7 +47,7 @@ final class ProductsTest {
     /** Queues all runs at once, so that Maven starts only once and both processors have work until the end. */
     @TestFactory
     List<DynamicTest> productsRunAsThePagesSay() throws Exception {
-        LaterJdk jdk = LaterJdk.find();
+        Processes.assumeLinux();
         List<Product> products = Product.all();
         List<Product> bugs = Product.bugs();
         List<Product> all = new ArrayList<>(products);
@@ -56,26 +56,26 @@ final class ProductsTest {
             all.addAll(fixed(bug));
         }
         Product.resolve(all);
-        all.forEach(each -> paths.put(each, processes.submit(() -> each.compile(jdk))));
+        all.forEach(each -> paths.put(each, processes.submit(() -> each.compile())));
 
         List<DynamicTest> tests = new ArrayList<>();
         for (Product product : products) {
-            tests.add(repeatsItsRuns(product, jdk));
+            tests.add(repeatsItsRuns(product));
         }
         for (Product bug : bugs) {
-            tests.add(isFoundFromASeed(bug, jdk));
+            tests.add(isFoundFromASeed(bug));
         }
         return tests;
     }
 
     /** Returns a test that the seeds of a product pass, and have the same digests in each process. Each process begins with another seed. */
-    private DynamicTest repeatsItsRuns(Product product, LaterJdk jdk) throws IOException {
+    private DynamicTest repeatsItsRuns(Product product) throws IOException {
         List<Future<List<Run>>> started = new ArrayList<>();
         for (int i = 0; i < Math.max(2, REPEATS); i++) {
             List<String> seeds = new ArrayList<>(SEEDS);
             Collections.rotate(seeds, -i);
             List<String> options = i % 2 == 0 ? Product.fast() : Product.elsewhere();
-            started.add(start(product, jdk, options, i < REPEATS ? seeds : seeds.subList(0, 1)));
+            started.add(start(product, options, i < REPEATS ? seeds : seeds.subList(0, 1)));
         }
         return DynamicTest.dynamicTest(product.name(), () -> {
             Map<String, String> first = new HashMap<>();
@@ -98,12 +98,12 @@ final class ProductsTest {
     }
 
     /** Returns a test that the version with a bug fails with the seed on the page, and that the fixed version, if there is one, passes it. */
-    private DynamicTest isFoundFromASeed(Product bug, LaterJdk jdk) throws IOException {
+    private DynamicTest isFoundFromASeed(Product bug) throws IOException {
         List<String> seed = List.of(row(bug).get(1));
-        Future<List<Run>> failing = start(bug, jdk, Product.fast(), seed);
+        Future<List<Run>> failing = start(bug, Product.fast(), seed);
         List<Future<List<Run>>> passing = new ArrayList<>();
         for (Product each : fixed(bug)) {
-            passing.add(start(each, jdk, Product.fast(), seed));
+            passing.add(start(each, Product.fast(), seed));
         }
         return DynamicTest.dynamicTest(bug.name(), () -> {
             String outcome = failing.get().get(0).outcome();
@@ -131,9 +131,9 @@ final class ProductsTest {
         return List.of(row.substring(start.length()).split(" \\| ", 3));
     }
 
-    private Future<List<Run>> start(Product product, LaterJdk jdk, List<String> options, List<String> seeds) {
+    private Future<List<Run>> start(Product product, List<String> options, List<String> seeds) {
         Future<String> path = Objects.requireNonNull(paths.get(product));
-        return processes.submit(() -> product.run(jdk, path.get(), options, seeds));
+        return processes.submit(() -> product.run(path.get(), options, seeds));
     }
 
     private static void assertPassed(Run run) {

@@ -31,7 +31,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
-/** Runs {@link ProgramTrials} in a process of JDK 25 with the agent, and reports their results as its own. */
+/** Runs {@link ProgramTrials} in a process with the agent, and reports their results as its own. */
 final class ProgramsTest {
     private static final String PASSED = "passed";
 
@@ -68,35 +68,35 @@ final class ProgramsTest {
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    List<DynamicTest> trialsOfProgramsOnALaterJdk() throws Exception {
+    List<DynamicTest> trialsOfPrograms() throws Exception {
         return run(ProgramTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    List<DynamicTest> verdictsOfProgramsOnALaterJdk() throws Exception {
+    List<DynamicTest> verdictsOfPrograms() throws Exception {
         return run(VerdictTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
     @Tag("slow")
     @Tag("platform")
-    List<DynamicTest> imperativeTestsOnALaterJdk() throws Exception {
+    List<DynamicTest> imperativeTests() throws Exception {
         return run(SimTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    List<DynamicTest> failuresOfImperativeTestsOnALaterJdk() throws Exception {
+    List<DynamicTest> failuresOfImperativeTests() throws Exception {
         return run(SimVerdictTrials.class, /* minutes= */ 5);
     }
 
     @TestFactory
     @Tag("long")
     @Tag("programs")
-    List<DynamicTest> realServersOnALaterJdk() throws Exception {
+    List<DynamicTest> realServers() throws Exception {
         try {
             NativeProgram.command("true");
         } catch (SetupException unsupported) {
@@ -106,7 +106,7 @@ final class ProgramsTest {
     }
 
     static List<DynamicTest> run(Class<?> trials, int minutes) throws Exception {
-        String printed = LaterJdk.find().simulate(ProgramsTest.class, "", minutes, trials.getName());
+        String printed = Processes.simulate(ProgramsTest.class, "", minutes, trials.getName());
         List<DynamicTest> tests = new ArrayList<>();
         // Libraries print stack traces there, too.
         printed.lines().filter(line -> line.matches("\\w+\\(\\)\t.*")).forEach(line -> {

@@ -21,24 +21,15 @@ final class RecordedLinesTest {
 
     @TestFactory
     List<DynamicTest> programsPrintTheirRecordedLinesOnTheJdk() throws Exception {
-        return runAll(LaterJdk.find());
-    }
-
-    @TestFactory
-    List<DynamicTest> programsPrintTheirRecordedLinesOnJdk21() throws Exception {
-        return runAll(LaterJdk.oldest());
-    }
-
-    private static List<DynamicTest> runAll(LaterJdk jdk) throws Exception {
-        Path classes = ComparisonTest.compile(jdk).toAbsolutePath();
+        Path classes = ComparisonTest.compile().toAbsolutePath();
         List<DynamicTest> tests = new ArrayList<>();
-        ComparisonTest.recorded(jdk)
+        ComparisonTest.recorded()
                 .forEach((name, lines) -> tests.add(DynamicTest.dynamicTest(name, () -> {
                     // Which of two threads prints first is up to the machine.
                     List<String> expected = sorted(lines);
                     List<String> printed = List.of();
                     for (int tries = 0; tries < MAX_TRIES && !printed.equals(expected); tries++) {
-                        printed = sorted(run(jdk, classes, name));
+                        printed = sorted(run(classes, name));
                     }
                     assertEquals(expected, printed);
                 })));
@@ -49,18 +40,18 @@ final class RecordedLinesTest {
         return lines.lines().sorted().toList();
     }
 
-    private static String run(LaterJdk jdk, Path classes, String name) throws IOException, InterruptedException {
+    private static String run(Path classes, String name) throws IOException, InterruptedException {
         int dot = name.indexOf('.');
         Path folder = Files.createTempDirectory(classes.getParent(), "folder");
         Path lines = Files.createTempFile(classes.getParent(), "lines", ".txt");
         // The programs measure real time while other modules are built, and mostly sleep: they go first.
-        Process process = new ProcessBuilder(LaterJdk.withNiceness(
+        Process process = new ProcessBuilder(Processes.withNiceness(
                         -15,
-                        jdk.program("java"),
+                        Processes.tool("java"),
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-XX:-UsePerfData",
-                        // As on a simulated machine: with fewer processors, JDK 21 does without its common pool.
+                        // As on a simulated machine.
                         "-XX:ActiveProcessorCount=4",
                         "-cp",
                         classes.toString(),

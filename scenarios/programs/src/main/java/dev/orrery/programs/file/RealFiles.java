@@ -34,10 +34,8 @@ final class RealFiles {
             "UnixNativeDispatcher.fremovexattr0",
             "UnixNativeDispatcher.fsetxattr0",
             "UnixNativeDispatcher.futimens0",
-            "UnixNativeDispatcher.futimes0",
             "UnixNativeDispatcher.lchown0",
             "UnixNativeDispatcher.link0",
-            "UnixNativeDispatcher.lutimes0",
             "UnixNativeDispatcher.mkdir0",
             "UnixNativeDispatcher.mknod0",
             "UnixNativeDispatcher.rename0",
@@ -45,8 +43,7 @@ final class RealFiles {
             "UnixNativeDispatcher.rmdir0",
             "UnixNativeDispatcher.unlink0",
             "UnixNativeDispatcher.unlinkat0",
-            "UnixNativeDispatcher.utimensat0",
-            "UnixNativeDispatcher.utimes0");
+            "UnixNativeDispatcher.utimensat0");
 
     private RealFiles() {}
 

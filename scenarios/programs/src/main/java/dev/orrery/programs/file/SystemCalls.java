@@ -211,10 +211,9 @@ public final class SystemCalls {
                 && arguments[1] instanceof Long
                 && (int) arguments[0] == CURRENT_FOLDER;
         String path = arguments.length == 0 ? null : path(arguments, isOfInstance || isRelative ? 1 : 0);
-        boolean isKey = name.equals("FileKey.init") && arguments[1] instanceof FileDescriptor;
         boolean isUsual = path != null
                 ? RealFiles.contains(path) || RealFiles.contains(path, shared)
-                : arguments.length > 0 && isUsual(arguments[isKey ? 1 : 0]);
+                : arguments.length > 0 && isUsual(arguments[0]);
         if (isUsual && name.equals("RandomAccessFile.getFilePointer")) {
             return realFilePointer((RandomAccessFile) arguments[0]);
         }
@@ -273,16 +272,16 @@ public final class SystemCalls {
                 stream(((FileOutputStream) a[0]).getFD(), path, 1 | CREATE | ((boolean) a[2] ? APPEND : TRUNCATE));
             case "RandomAccessFile.open0" -> stream(((RandomAccessFile) a[0]).getFD(), path, mode((int) a[2]));
             case "FileInputStream.read0", "RandomAccessFile.read0" -> readOne(a[0]);
-            case "FileInputStream.readBytes", "RandomAccessFile.readBytes0", "RandomAccessFile.readBytes" ->
+            case "FileInputStream.readBytes", "RandomAccessFile.readBytes0" ->
                 read(a[0], (byte[]) a[1], (int) a[2], (int) a[3]);
-            case "FileInputStream.length0", "RandomAccessFile.length0", "RandomAccessFile.length" ->
+            case "FileInputStream.length0", "RandomAccessFile.length0" ->
                 (long) file(a[0]).entry.length();
             case "FileInputStream.position0", "RandomAccessFile.getFilePointer" -> file(a[0]).position;
             case "FileInputStream.skip0" -> skip(file(a[0]), (long) a[1]);
             case "FileInputStream.available0" -> available(a[0]);
             case "FileInputStream.isRegularFile0" -> number(a[0]) > 2;
             case "FileOutputStream.write" -> write(a[0], new byte[] {(byte) (int) a[1]}, 0, 1);
-            case "FileOutputStream.writeBytes", "RandomAccessFile.writeBytes0", "RandomAccessFile.writeBytes" ->
+            case "FileOutputStream.writeBytes", "RandomAccessFile.writeBytes0" ->
                 write(a[0], (byte[]) a[1], (int) a[2], (int) a[3]);
             case "RandomAccessFile.write0" -> write(a[0], new byte[] {(byte) (int) a[1]}, 0, 1);
             case "RandomAccessFile.seek0" -> {
@@ -376,14 +375,6 @@ public final class SystemCalls {
                 yield null;
             }
             case "UnixNativeDispatcher.chown0", "UnixNativeDispatcher.lchown0", "UnixNativeDispatcher.fchown0" -> null;
-            case "UnixNativeDispatcher.utimes0", "UnixNativeDispatcher.lutimes0" -> {
-                volume.existing(path).modifiedNanos = (long) a[2] * 1_000;
-                yield null;
-            }
-            case "UnixNativeDispatcher.futimes0" -> {
-                file(a[0]).entry.modifiedNanos = (long) a[2] * 1_000;
-                yield null;
-            }
             case "UnixNativeDispatcher.utimensat0" -> {
                 volume.existing(path).modifiedNanos = (long) a[3];
                 yield null;
@@ -476,14 +467,9 @@ public final class SystemCalls {
             case "UnixFileDispatcherImpl.release0" -> null;
             case "FileDispatcherImpl.transferTo0", "FileDispatcherImpl.transferFrom0" -> (long) UNSUPPORTED_CASE;
             case "FileKey.init" -> {
-                if (a[1] instanceof long[] key) {
-                    key[0] = device;
-                    key[1] = file(a[0]).entry.number;
-                } else {
-                    // The object itself, in JDK 21.
-                    Structures.set(a[0], "st_dev", device);
-                    Structures.set(a[0], "st_ino", file(a[1]).entry.number);
-                }
+                long[] key = (long[]) a[1];
+                key[0] = device;
+                key[1] = file(a[0]).entry.number;
                 yield null;
             }
             default -> throw new Errno(Errno.NOT_SUPPORTED);

@@ -1,5 +1,8 @@
 package dev.orrery.programs.hook;
 
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.SymbolLookup;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -20,22 +23,17 @@ public final class Downcalls {
     private static final MethodHandle ADDRESS;
     private static final MethodHandle IS_REAL;
     private static final MethodHandle RESULT;
-    private static final Object NULL;
-    private static final long[] REAL_ADDRESSES;
-    private static final long[] IGNORED_ADDRESSES;
-    private static final long[] PAGE_SIZE_ADDRESSES;
+    private static final long[] REAL_ADDRESSES = find(REAL);
+    private static final long[] IGNORED_ADDRESSES = find(IGNORED);
+    private static final long[] PAGE_SIZE_ADDRESSES = find(PAGE_SIZE);
 
     static {
         try {
             MethodHandles.Lookup lookup = MethodHandles.lookup();
-            ADDRESS = lookup.findVirtual(foreign("MemorySegment"), "address", MethodType.methodType(long.class));
+            ADDRESS = lookup.findVirtual(MemorySegment.class, "address", MethodType.methodType(long.class));
             IS_REAL = lookup.findStatic(Downcalls.class, "isReal", MethodType.methodType(boolean.class, long.class));
             RESULT = lookup.findStatic(
                     Downcalls.class, "result", MethodType.methodType(Object.class, Object.class, long.class));
-            NULL = foreign("MemorySegment").getField("NULL").get(null);
-            REAL_ADDRESSES = find(REAL);
-            IGNORED_ADDRESSES = find(IGNORED);
-            PAGE_SIZE_ADDRESSES = find(PAGE_SIZE);
         } catch (ReflectiveOperationException other) {
             throw new ExceptionInInitializerError(other);
         }
@@ -43,21 +41,13 @@ public final class Downcalls {
 
     private Downcalls() {}
 
-    private static Class<?> foreign(String name) throws ClassNotFoundException {
-        return Class.forName("java.lang.foreign." + name);
-    }
-
     /** Returns the addresses of functions in the C library, with -1 for a missing function. */
-    private static long[] find(List<String> names) throws ReflectiveOperationException {
-        Object linker = foreign("Linker").getMethod("nativeLinker").invoke(null);
-        Object library = foreign("Linker").getMethod("defaultLookup").invoke(linker);
+    private static long[] find(List<String> names) {
+        SymbolLookup library = Linker.nativeLinker().defaultLookup();
         long[] addresses = new long[names.size()];
         for (int i = 0; i < addresses.length; i++) {
-            Optional<?> symbol = (Optional<?>)
-                    foreign("SymbolLookup").getMethod("find", String.class).invoke(library, names.get(i));
-            addresses[i] = symbol.isEmpty()
-                    ? -1
-                    : (long) foreign("MemorySegment").getMethod("address").invoke(symbol.get());
+            Optional<MemorySegment> symbol = library.find(names.get(i));
+            addresses[i] = symbol.isEmpty() ? -1 : symbol.get().address();
         }
         return addresses;
     }
@@ -65,7 +55,7 @@ public final class Downcalls {
     /** Returns a handle that checks the function, which is its first parameter, in each call. */
     static MethodHandle guard(MethodHandle call) {
         List<Class<?>> parameters = call.type().parameterList();
-        Object zero = call.type().returnType().isInstance(NULL) ? NULL : (Object) 0;
+        Object zero = call.type().returnType().isInstance(MemorySegment.NULL) ? MemorySegment.NULL : (Object) 0;
         MethodHandle result = MethodHandles.filterArguments(RESULT.bindTo(zero), 0, ADDRESS);
         MethodHandle simulated = MethodHandles.dropArguments(result, 1, parameters.subList(1, parameters.size()));
         return MethodHandles.guardWithTest(

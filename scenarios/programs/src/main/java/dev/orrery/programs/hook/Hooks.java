@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.lang.invoke.MethodHandle;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.ref.Reference;
@@ -20,12 +22,10 @@ import java.net.SocketException;
 import java.net.SocketImpl;
 import java.net.SocketImplFactory;
 import java.net.UnknownHostException;
-import java.nio.Buffer;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.channels.spi.SelectorProvider;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -180,20 +179,6 @@ public final class Hooks {
 
     public static void sleepNanos(long nanos) throws InterruptedException {
         CURRENT.get().sleep(nanos);
-    }
-
-    /** Replaces {@code Thread.sleep} on JDK 21, as do the next two methods. */
-    public static void sleep(long millis) throws InterruptedException {
-        sleep(millis, 0);
-    }
-
-    public static void sleep(long millis, int nanos) throws InterruptedException {
-        requireTime(millis, nanos);
-        sleepNanos(TimeUnit.MILLISECONDS.toNanos(millis) + nanos);
-    }
-
-    public static void sleep(Duration duration) throws InterruptedException {
-        sleepNanos(TimeUnit.NANOSECONDS.convert(duration));
     }
 
     /** Each hook has the name of the method that it replaces. */
@@ -534,14 +519,9 @@ public final class Hooks {
         return CURRENT.get().map(channel, mode, from, size);
     }
 
-    public static Object map(Object channel, MapMode mode, long from, long size, Object arena) throws IOException {
-        try {
-            return Class.forName("java.lang.foreign.MemorySegment")
-                    .getMethod("ofBuffer", Buffer.class)
-                    .invoke(null, map(channel, mode, from, size));
-        } catch (ReflectiveOperationException impossible) {
-            throw new IllegalStateException(impossible);
-        }
+    public static MemorySegment map(Object channel, MapMode mode, long from, long size, Arena arena)
+            throws IOException {
+        return MemorySegment.ofBuffer(map(channel, mode, from, size));
     }
 
     /** Returns true, because a simulated mapping is always in memory. */
@@ -700,23 +680,12 @@ public final class Hooks {
     // --- network and process ---
 
     /** Replaces the look-up of a name that is not a number. */
-    public static InetAddress[] getAllByName0(String host, boolean isChecked) throws UnknownHostException {
-        return CURRENT.get().resolve(host);
-    }
-
-    /** Replaces the method of JDK 21. */
-    public static InetAddress[] getAllByName0(String host, boolean isChecked, boolean isCached)
-            throws UnknownHostException {
+    public static InetAddress[] getAllByName0(String host, boolean usesCache) throws UnknownHostException {
         return CURRENT.get().resolve(host);
     }
 
     public static String getHostFromNameService(InetAddress address) {
         return CURRENT.get().name(address);
-    }
-
-    /** Replaces the method of JDK 21. */
-    public static String getHostFromNameService(InetAddress address, boolean isChecked) {
-        return getHostFromNameService(address);
     }
 
     public static InetAddress getLocalHost() throws UnknownHostException {

@@ -33,7 +33,7 @@ public final class Memory {
                     .bindTo(unsafe);
             FREE = lookup.findVirtual(type, "invokeCleaner", MethodType.methodType(void.class, ByteBuffer.class))
                     .bindTo(unsafe);
-            ARRAY_BASE = ((Number) type.getField("ARRAY_BYTE_BASE_OFFSET").get(null)).longValue();
+            ARRAY_BASE = type.getField("ARRAY_BYTE_BASE_OFFSET").getLong(null);
         } catch (Throwable other) {
             throw new ExceptionInInitializerError(other);
         }

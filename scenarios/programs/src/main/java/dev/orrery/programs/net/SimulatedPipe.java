@@ -2,7 +2,6 @@ package dev.orrery.programs.net;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.Pipe;
 import java.nio.channels.SelectableChannel;
@@ -39,10 +38,7 @@ final class SimulatedPipe extends Pipe {
 
     private static void requireOpen(SelectableChannel end) throws ClosedChannelException {
         if (!end.isOpen()) {
-            // JDK 21 reports a channel that was closed earlier as if it were closed during the call.
-            throw end.isBlocking() && Runtime.version().feature() == 21
-                    ? new AsynchronousCloseException()
-                    : new ClosedChannelException();
+            throw new ClosedChannelException();
         }
     }
 

@@ -11,7 +11,6 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.nio.channels.AlreadyBoundException;
-import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.IllegalBlockingModeException;
 import java.nio.channels.NotYetBoundException;
@@ -63,10 +62,6 @@ final class SimulatedServerSocketChannel extends ServerSocketChannel implements 
     }
 
     private @Nullable SocketChannel accept(long timeoutNanos) throws IOException {
-        if (!isOpen() && isBlocking() && Runtime.version().feature() == 21) {
-            // JDK 21 reports a channel that was closed earlier as if it were closed during the call.
-            throw new AsynchronousCloseException();
-        }
         requireOpen();
         Tcp.Listener bound = listener;
         if (bound == null) {

@@ -73,7 +73,6 @@ class HookCalls extends MethodVisitor {
             "java/util/Locale.defaultLocale",
             "java/util/TimeZone.defaultTimeZone",
             "java/util/Timer.nextSerialNumber",
-            "java/util/concurrent/CompletableFuture$Delayer.delayer",
             "java/util/concurrent/Executors$DefaultThreadFactory.poolNumber",
             "java/util/logging/LogManager.manager",
             "java/util/logging/LogRecord.globalSequenceNumber",

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The classes of the JDK that behave differently on simulated threads, and how. A name may be a prefix of several classes. */
@@ -31,7 +30,7 @@ final class JdkChanges {
             Map.entry(
                     "java/lang/Thread",
                     "start join alive asyncGetStackTrace getAllStackTraces getAllThreads threadState threadId interrupt"
-                            + " sleepNanos sleep yield"),
+                            + " sleepNanos yield"),
             Map.entry("java/lang/Thread$ThreadNumbering", "next=threadNumber"),
             Map.entry("java/util/concurrent/ForkJoinPool", "getAndAddPoolIds"),
             Map.entry("java/lang/ClassLoader", "getSystemClassLoader"),
@@ -203,23 +202,10 @@ final class JdkChanges {
     /** The classes that print on the streams of the process. */
     private static final Set<String> USES_STREAMS = Set.of("java/lang/Throwable", "java/lang/ThreadGroup");
 
-    /**
-     * The members that only some JDKs have. One member of each group must exist. A group may include a member that is not changed, if its presence
-     * shows that no change is needed.
-     */
-    private static final List<List<String>> ALTERNATIVES = List.of(
-            List.of("java/lang/Thread.sleepNanos", "java/lang/Thread.sleep"),
-            List.of(
-                    "java/util/concurrent/CompletableFuture$Delayer.delayer",
-                    "java/util/concurrent/ForkJoinPool.delayScheduler"));
-
-    /** The method that prints a warning since JDK 23. Earlier JDKs have no counterpart. */
-    private static final String UNSAFE_WARNING = "sun/misc/Unsafe.beforeMemoryAccess";
-
     private JdkChanges() {}
 
-    /** Returns the methods and fields that are changed by name, in groups of alternatives. */
-    static List<List<String>> members() {
+    /** Returns the methods and fields that are changed by name. */
+    static Set<String> members() {
         Set<String> members = new TreeSet<>(REFUSED.keySet());
         REPLACED.keySet().forEach(type -> hooks(type).keySet().forEach(method -> members.add(type + "." + method)));
         members.addAll(STORES_FAILURE);
@@ -232,10 +218,7 @@ final class JdkChanges {
                 HTTP_CLIENT + "HttpClientFacade.<init>",
                 SALTED + ".SALT32L",
                 SALTED + ".REVERSE"));
-        members.remove(UNSAFE_WARNING);
-        ALTERNATIVES.forEach(group -> group.forEach(members::remove));
-        return Stream.concat(members.stream().map(List::of), ALTERNATIVES.stream())
-                .toList();
+        return members;
     }
 
     /** Returns whether a class of the JDK behaves differently on simulated threads. */

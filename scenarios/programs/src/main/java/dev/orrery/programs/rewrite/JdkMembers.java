@@ -3,9 +3,9 @@ package dev.orrery.programs.rewrite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,20 +25,17 @@ final class JdkMembers {
         }
     }
 
-    /**
-     * Checks that one member of each group exists.
-     *
-     * @param groups the alternatives, such as {@code java/lang/Thread.sleep}
-     */
-    static void require(List<List<String>> groups) {
+    /** Checks that these members exist. A member has a name such as {@code java/lang/Thread.start}. */
+    static void require(Collection<String> required) {
         JdkMembers jdk = new JdkMembers();
-        String missing = groups.stream()
-                .filter(group -> group.stream().noneMatch(jdk::has))
-                .map(group -> String.join(" or ", group).replace('/', '.'))
+        String missing = required.stream()
+                .filter(member -> !jdk.has(member))
+                .map(member -> member.replace('/', '.'))
                 .collect(Collectors.joining(", "));
         if (!missing.isEmpty()) {
             throw new IllegalStateException("cannot simulate programs on JDK " + Runtime.version()
-                    + ", because these members are missing or have changed: " + missing + ". Use JDK 21 or 25");
+                    + ", because these members are missing or have changed: " + missing + ". Use JDK "
+                    + ProgramAgent.TESTED_JDK);
         }
     }
 

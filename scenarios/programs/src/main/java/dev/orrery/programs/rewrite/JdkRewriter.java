@@ -265,7 +265,6 @@ final class JdkRewriter implements ClassFileTransformer {
                             || text.startsWith("Lcom/sun/management/")
                             || text.startsWith("Lsun/misc/")
                             || text.startsWith("Lsun/nio/")
-                            || text.startsWith("Ljava/lang/foreign/")
                             || text.startsWith("Lsun/security/")
                             || text.startsWith("Ljava/lang/ProcessHandleImpl")
                     ? "Ljava/lang/Object;"

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * has done so. It is for tests, and changes classes of the JDK, so never add it to a virtual machine that serves users.
  */
 public final class ProgramAgent {
-    private static final Set<Integer> TESTED_JDKS = Set.of(21, 25);
+    static final int TESTED_JDK = 25;
+
     private static final String HOOK_PACKAGE = "dev/orrery/programs/hook/";
     private static final List<String> HOOK_CLASSES = List.of(
             "ClassState",
@@ -62,16 +63,9 @@ public final class ProgramAgent {
         if (!Linux.NAME.equals(System.getProperty("os.name"))) {
             return;
         }
-        if (Runtime.version().feature() < 21) {
-            // Earlier JDKs have no continuations.
-            System.err.println("orrery: simulated programs need JDK 21 or later; this is JDK "
-                    + Runtime.version().feature() + ", so their tests will fail");
-            return;
-        }
-        if (!TESTED_JDKS.contains(Runtime.version().feature())) {
-            System.err.println(
-                    "orrery: simulated programs are tested on JDK 21 and 25, and may behave differently on JDK "
-                            + Runtime.version().feature());
+        if (Runtime.version().feature() != TESTED_JDK) {
+            System.err.println("orrery: simulated programs are tested on JDK " + TESTED_JDK
+                    + ", and may behave differently on JDK " + Runtime.version().feature());
         }
         Path jar = hooks();
         instrumentation.appendToBootstrapClassLoaderSearch(new JarFile(jar.toFile()));
@@ -126,10 +120,7 @@ public final class ProgramAgent {
 
     /** Loads the agent if it is missing. This takes seconds, so it belongs before a simulation, in which it would look like an endless loop. */
     public static synchronized void load() {
-        if (!isInstalled
-                && refusal == null
-                && Linux.isHost()
-                && Runtime.version().feature() >= 21) {
+        if (!isInstalled && refusal == null && Linux.isHost()) {
             refusal = AgentLoader.load();
         }
     }
@@ -143,13 +134,9 @@ public final class ProgramAgent {
     public static void require() {
         if (!isInstalled) {
             Linux.require("unmodified Java applications");
-            throw new IllegalStateException(
-                    Runtime.version().feature() < 21
-                            ? "simulated programs need JDK 21 or later, and this is JDK "
-                                    + Runtime.version().feature()
-                            : "the agent for simulated programs could not be loaded (" + refusal
-                                    + "): add -javaagent:…/orrery-programs.jar to the JVM options (in Maven, to"
-                                    + " Surefire's argLine)");
+            throw new IllegalStateException("the agent for simulated programs could not be loaded (" + refusal
+                    + "): add -javaagent:…/orrery-programs.jar to the JVM options (in Maven, to"
+                    + " Surefire's argLine)");
         }
     }
 

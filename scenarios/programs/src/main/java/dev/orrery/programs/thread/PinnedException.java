@@ -5,18 +5,15 @@ import dev.orrery.programs.hook.Reflections;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** A thread cannot wait where it is: in a static initializer that was not moved, in a native method, or, before JDK 24, in a monitor of the JDK. */
+/** A thread cannot wait where it is: in a static initializer that was not moved, or in a native method. */
 public final class PinnedException extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     private final String thread;
-    private final boolean isInMonitor;
     private boolean isHarmless;
 
-    /** @param refusal the exception with which the JDK has refused to suspend the thread */
-    PinnedException(SimulatedThread waiting, IllegalStateException refusal) {
+    PinnedException(SimulatedThread waiting) {
         thread = waiting.toString();
-        isInMonitor = String.valueOf(refusal.getMessage()).contains("MONITOR");
     }
 
     @Override
@@ -26,10 +23,8 @@ public final class PinnedException extends IllegalStateException {
                 .map(StackTraceElement::getClassName)
                 .collect(Collectors.joining(","));
         if (classes.isEmpty()) {
-            return "thread '" + thread + "' waits "
-                    + (isInMonitor
-                            ? "in a synchronized method of the JDK. To simulate this, use JDK 24 or later"
-                            : "inside a native method, for example while it loads a class. This cannot be simulated");
+            return "thread '" + thread
+                    + "' waits inside a native method, for example while it loads a class. This cannot be simulated";
         }
         return "thread '" + thread
                 + "' waits inside a static initializer that was not expected to wait. To allow this, add "

@@ -4,10 +4,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Internal parts of {@link Thread}, which the agent has opened. */
@@ -18,9 +15,9 @@ final class ThreadFields {
     private static final VarHandle RANDOM_PROBE;
     private static final VarHandle RANDOM_SECONDARY_SEED;
     private static final VarHandle OWNER;
-    private static final MethodHandle IS_VIRTUAL;
     private static final VarHandle CHANNEL;
-    private static final List<MethodHandle> CLOSE_CHANNEL;
+    private static final MethodHandle INTERRUPT;
+    private static final MethodHandle AFTER_INTERRUPT;
     private static final MethodHandle ADD;
     private static final MethodHandle REMOVE;
 
@@ -32,32 +29,20 @@ final class ThreadFields {
             RANDOM_SEED = lookup.findVarHandle(Thread.class, "threadLocalRandomSeed", long.class);
             RANDOM_PROBE = lookup.findVarHandle(Thread.class, "threadLocalRandomProbe", int.class);
             RANDOM_SECONDARY_SEED = lookup.findVarHandle(Thread.class, "threadLocalRandomSecondarySeed", int.class);
-            IS_VIRTUAL = lookup.findVirtual(Thread.class, "isVirtual", MethodType.methodType(boolean.class));
             Class<?> interruptible = Class.forName("sun.nio.ch.Interruptible");
             CHANNEL = lookup.findVarHandle(Thread.class, "nioBlocker", interruptible);
-            MethodHandle interrupt = MethodHandles.lookup()
-                    .findVirtual(interruptible, "interrupt", MethodType.methodType(void.class, Thread.class));
-            MethodType ofBoth = MethodType.methodType(void.class, Object.class, Thread.class);
-            List<MethodHandle> steps = new ArrayList<>(List.of(interrupt.asType(ofBoth)));
-            if (hasMethod(interruptible, "postInterrupt")) {
-                MethodHandle after = MethodHandles.lookup()
-                        .findVirtual(interruptible, "postInterrupt", MethodType.methodType(void.class));
-                steps.add(MethodHandles.dropArguments(after, 1, Thread.class).asType(ofBoth));
-            }
-            CLOSE_CHANNEL = List.copyOf(steps);
+            INTERRUPT = find(interruptible, "interrupt");
+            AFTER_INTERRUPT = MethodHandles.dropArguments(
+                    MethodHandles.lookup()
+                            .findVirtual(interruptible, "postInterrupt", MethodType.methodType(void.class))
+                            .asType(MethodType.methodType(void.class, Object.class)),
+                    1,
+                    Thread.class);
             OWNER = MethodHandles.privateLookupIn(AbstractOwnableSynchronizer.class, MethodHandles.lookup())
                     .findVarHandle(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread", Thread.class);
             Class<?> container = Class.forName("jdk.internal.vm.ThreadContainer");
-            MethodType ofThread = MethodType.methodType(void.class, Thread.class);
-            MethodType general = MethodType.methodType(void.class, Object.class, Thread.class);
-            // A JDK between 23 and 25 added these methods, which call the older ones.
-            boolean isLater = hasMethod(container, "add");
-            ADD = MethodHandles.lookup()
-                    .findVirtual(container, isLater ? "add" : "onStart", ofThread)
-                    .asType(general);
-            REMOVE = MethodHandles.lookup()
-                    .findVirtual(container, isLater ? "remove" : "onExit", ofThread)
-                    .asType(general);
+            ADD = find(container, "add");
+            REMOVE = find(container, "remove");
         } catch (ReflectiveOperationException other) {
             throw new ExceptionInInitializerError(other);
         }
@@ -65,23 +50,19 @@ final class ThreadFields {
 
     private ThreadFields() {}
 
-    private static boolean hasMethod(Class<?> type, String name) {
-        return Stream.of(type.getMethods()).anyMatch(method -> method.getName().equals(name));
-    }
-
-    static boolean isVirtual(Thread thread) {
-        try {
-            return (boolean) IS_VIRTUAL.invokeExact(thread);
-        } catch (Throwable impossible) {
-            throw new IllegalStateException(impossible);
-        }
+    /** Returns a method that takes a thread, in the form that {@link #call} needs. */
+    private static MethodHandle find(Class<?> type, String name) throws ReflectiveOperationException {
+        return MethodHandles.lookup()
+                .findVirtual(type, name, MethodType.methodType(void.class, Thread.class))
+                .asType(MethodType.methodType(void.class, Object.class, Thread.class));
     }
 
     /** Closes the channel in which a thread waits, as the JDK does when it is interrupted. */
     static void closeChannel(Thread interrupted) {
         Object channel = CHANNEL.getVolatile(interrupted);
         if (channel != null) {
-            CLOSE_CHANNEL.forEach(step -> call(step, channel, interrupted));
+            call(INTERRUPT, channel, interrupted);
+            call(AFTER_INTERRUPT, channel, interrupted);
         }
     }
 

@@ -300,7 +300,7 @@ public final class Threads implements Scheduler {
     @Override
     public void requireUninterrupted() throws InterruptedIOException {
         Thread thread = current().thread;
-        if (ThreadFields.isVirtual(thread) && ThreadFields.isInterrupted(thread)) {
+        if (thread.isVirtual() && ThreadFields.isInterrupted(thread)) {
             throw new InterruptedIOException();
         }
     }
@@ -315,7 +315,7 @@ public final class Threads implements Scheduler {
             SWITCH.suspend();
         } catch (IllegalStateException refused) {
             waiting.state = Thread.State.RUNNABLE;
-            PinnedException pinned = new PinnedException(waiting, refused);
+            PinnedException pinned = new PinnedException(waiting);
             effects.add(pinned::endRun);
             throw pinned;
         }

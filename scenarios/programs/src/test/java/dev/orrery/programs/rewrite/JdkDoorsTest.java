@@ -1,16 +1,14 @@
 package dev.orrery.programs.rewrite;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.orrery.programs.LaterJdk;
+import dev.orrery.sim.system.Linux;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -71,11 +69,10 @@ final class JdkDoorsTest {
     @Tag("long")
     @Tag("programs")
     void eachWayFromTheJdkToTheMachineIsAnsweredRefusedOrHarmless() throws Exception {
+        assumeTrue(Linux.isHost(), "unmodified Java applications need Linux");
         Set<String> harmless = harmless();
         Set<String> unknown = new TreeSet<>();
-        Map<String, String> home = Map.of("java.home", LaterJdk.find().home().toString());
-        try (FileSystem jdk = FileSystems.newFileSystem(URI.create("jrt:/"), home);
-                Stream<Path> files = Files.walk(jdk.getPath("/modules"))) {
+        try (Stream<Path> files = Files.walk(Path.of(URI.create("jrt:/")).resolve("modules"))) {
             List<Path> classes = files.filter(file -> file.toString().endsWith(".class"))
                     .filter(file -> !harmless.contains(file.getName(1).toString()))
                     .toList();

@@ -7,21 +7,25 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class JdkMembersTest {
-    private static void assertReported(String expected, String... alternatives) {
-        String message = String.valueOf(
-                assertThrows(IllegalStateException.class, () -> JdkMembers.require(List.of(List.of(alternatives))))
+    private static void assertReported(String expected, String... members) {
+        String message =
+                String.valueOf(assertThrows(IllegalStateException.class, () -> JdkMembers.require(List.of(members)))
                         .getMessage());
-        assertTrue(message.endsWith("missing or have changed: " + expected + ". Use JDK 21 or 25"), message);
+        assertTrue(message.endsWith("missing or have changed: " + expected + ". Use JDK 25"), message);
     }
 
     @Test
-    void oneAlternativeIsEnough() {
-        JdkMembers.require(List.of(List.of("java/lang/Math.gone", "java/lang/Math.random")));
+    void presentMethodIsAccepted() {
+        JdkMembers.require(List.of("java/lang/Math.random"));
     }
 
     @Test
     void missingMethodsAreReported() {
-        assertReported("java.lang.Math.gone or java.lang.Math.lost", "java/lang/Math.gone", "java/lang/Math.lost");
+        assertReported(
+                "java.lang.Math.gone, java.lang.Math.lost",
+                "java/lang/Math.gone",
+                "java/lang/Math.random",
+                "java/lang/Math.lost");
     }
 
     @Test
@@ -36,6 +40,6 @@ final class JdkMembersTest {
 
     @Test
     void absentModuleNeedsNoChange() {
-        JdkMembers.require(List.of(List.of("jdk/absent/Tool.run")));
+        JdkMembers.require(List.of("jdk/absent/Tool.run"));
     }
 }

@@ -6,7 +6,6 @@ import dev.orrery.sim.system.Linux;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,70 +16,34 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import org.junit.jupiter.api.Assumptions;
 
-/**
- * A JDK that can simulate programs.
- *
- * @param home the folder of the JDK
- */
-public record LaterJdk(Path home) {
+/** The processes that tests start. Java processes use the JDK that runs the tests. */
+final class Processes {
     private static final Path NICE = Path.of("/usr/bin/nice");
 
-    /** Returns the JDK of this process, or another one if this is too old. Without any, the test is skipped. */
-    public static LaterJdk find() throws IOException {
+    private Processes() {}
+
+    /** Skips the test on other systems than Linux. */
+    static void assumeLinux() {
         Assumptions.assumeTrue(Linux.isHost(), "unmodified Java applications need Linux");
-        if (Runtime.version().feature() >= 21) {
-            return new LaterJdk(Path.of(System.getProperty("java.home")));
-        }
-        String chosen = System.getenv("ORRERY_JDK25");
-        if (chosen != null) {
-            return new LaterJdk(Path.of(chosen));
-        }
-        Path usual = Path.of("/usr/lib/jvm");
-        if (Files.isDirectory(usual)) {
-            try (DirectoryStream<Path> homes = Files.newDirectoryStream(usual, "*25*")) {
-                for (Path home : homes) {
-                    // Removing a JDK's package can leave its directory behind.
-                    if (Files.isExecutable(home.resolve("bin/javac"))) {
-                        return new LaterJdk(home);
-                    }
-                }
-            }
-        }
-        return skip("SKIPPED: simulated programs need JDK 21 or later; set ORRERY_JDK25 to the folder of one.");
     }
 
-    /** Returns JDK 21, the oldest that can simulate programs. Without it, the test is skipped. */
-    static LaterJdk oldest() {
-        String chosen = System.getenv("ORRERY_JDK21");
-        return chosen == null
-                ? skip("SKIPPED: set ORRERY_JDK21 to the folder of JDK 21 to compare programs with it.")
-                : new LaterJdk(Path.of(chosen));
-    }
-
-    private static LaterJdk skip(String message) {
-        System.err.println(message);
-        return Assumptions.abort(message);
-    }
-
-    /** Returns whether this is a version before 25, which some programs need. */
-    boolean isOld() throws IOException {
-        return Files.readString(home.resolve("release")).contains("JAVA_VERSION=\"21");
-    }
-
-    String program(String name) {
-        return home.resolve("bin").resolve(name).toString();
+    /** Returns the path of a JDK tool, such as {@code javac}. */
+    static String tool(String name) {
+        return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
     /** Runs a class with the agent, and returns what it prints as errors. */
-    String simulate(Class<?> main, String classes, int minutes, String... arguments) throws Exception {
+    static String simulate(Class<?> main, String classes, int minutes, String... arguments) throws Exception {
+        assumeLinux();
         return run(List.of("-javaagent:" + agent()), main, classes, minutes, arguments);
     }
 
     /** Runs a class with these options of the virtual machine, and returns what it prints as errors. */
-    String run(List<String> options, Class<?> main, String classes, int minutes, String... arguments) throws Exception {
+    static String run(List<String> options, Class<?> main, String classes, int minutes, String... arguments)
+            throws Exception {
         // Other modules build in one chain of steps. If these processes yield to it, it is not left with one core at
         // the end.
-        List<String> command = withNiceness(1, program("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        List<String> command = withNiceness(1, tool("java"), "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
         command.addAll(options);
         command.addAll(List.of(
                 "-cp",
