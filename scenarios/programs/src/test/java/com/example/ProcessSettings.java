@@ -183,6 +183,7 @@ final class ProcessSettings {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static Driver driver() {
         return (Driver) java.lang.reflect.Proxy.newProxyInstance(
                 ProcessSettings.class.getClassLoader(),

@@ -209,6 +209,7 @@ final class ProgramProcess implements Server {
             super("the program's main method threw " + thrown + cause(thrown), thrown);
         }
 
+        @SuppressWarnings("ReferenceEquality")
         private static String cause(Throwable thrown) {
             Throwable cause = thrown;
             while (cause.getCause() != null) {

@@ -73,11 +73,11 @@ final class MappedFiles {
         ByteBuffer memory = ByteBuffer.allocateDirect(size);
         entry.copy(from, memory.duplicate());
         MappedByteBuffer buffer = (MappedByteBuffer) memory.duplicate();
-        if (mode != MapMode.PRIVATE) {
+        if (!mode.equals(MapMode.PRIVATE)) {
             mappings.add(
                     new Mapping(entry, memory, new WeakReference<>(buffer), (long) ADDRESS.get(buffer), from, size));
         }
-        return mode == MapMode.READ_ONLY ? (MappedByteBuffer) buffer.asReadOnlyBuffer() : buffer;
+        return mode.equals(MapMode.READ_ONLY) ? (MappedByteBuffer) buffer.asReadOnlyBuffer() : buffer;
     }
 
     /** Returns the mapping of a buffer or of a part of it. */

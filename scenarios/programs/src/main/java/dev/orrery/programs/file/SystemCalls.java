@@ -679,7 +679,7 @@ public final class SystemCalls {
         }
         OpenFile file = file(CHANNEL.get(channel));
         int access = file.flags & ACCESS_MODE;
-        if (mode != MapMode.READ_ONLY && access == READ_ONLY) {
+        if (!mode.equals(MapMode.READ_ONLY) && access == READ_ONLY) {
             throw new NonWritableChannelException();
         }
         if (access == 1) {

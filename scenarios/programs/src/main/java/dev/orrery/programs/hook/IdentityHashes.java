@@ -74,6 +74,7 @@ final class IdentityHashes {
     }
 
     /** Gives an object a hash code, unless it has one. */
+    @SuppressWarnings("ReferenceEquality")
     static void draw(Object object, Machine machine) {
         long header = header(object);
         if ((header >>> SHIFT & MASK) == 0 && (header & LOCK_MASK) == UNLOCKED && SHIFT >= 0) {

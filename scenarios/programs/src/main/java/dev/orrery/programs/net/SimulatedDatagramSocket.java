@@ -136,12 +136,14 @@ public final class SimulatedDatagramSocket extends DatagramSocketImpl {
 
     @Override
     @Deprecated
+    // The JDK still requires this method.
+    @SuppressWarnings("removal")
     protected void setTTL(byte hops) {}
 
     @Override
     @Deprecated
     // It is the JDK's method.
-    @SuppressWarnings("InlineMeSuggester")
+    @SuppressWarnings({"InlineMeSuggester", "removal"})
     protected byte getTTL() {
         return 1;
     }

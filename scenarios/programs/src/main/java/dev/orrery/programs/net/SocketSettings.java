@@ -116,7 +116,7 @@ final class SocketSettings {
     /** Sets an option by its number in {@link SocketOptions}. */
     void set(int number, Object value) {
         SocketOption<?> option = NUMBERS.get(number);
-        boolean isUnset = option == StandardSocketOptions.SO_LINGER && value instanceof Boolean;
+        boolean isUnset = StandardSocketOptions.SO_LINGER.equals(option) && value instanceof Boolean;
         values.put(option == null ? number : option, isUnset ? -1 : value);
     }
 

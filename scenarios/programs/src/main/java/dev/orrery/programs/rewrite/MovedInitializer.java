@@ -87,7 +87,8 @@ final class MovedInitializer extends ClassVisitor {
                 }
             }
 
-            /** Guards the static fields in instance methods, because deserialization creates objects without a constructor. */
+            // Guards the static fields in instance methods, because deserialization creates objects without a
+            // constructor.
             @Override
             public void visitFieldInsn(int opcode, String owner, String field, String type) {
                 if (!isEntry && (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC)) {

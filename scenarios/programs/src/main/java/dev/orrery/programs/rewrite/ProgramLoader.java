@@ -78,6 +78,7 @@ public final class ProgramLoader extends ClassLoader {
         rewritten = new RewrittenClasses(originals, new RewrittenClasses.Kind(isFine, reuses));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     boolean loads(ClassLoader originals, boolean isFine) {
         return getParent() == originals && rewritten.kind.isFine() == isFine;
     }
@@ -179,6 +180,7 @@ public final class ProgramLoader extends ClassLoader {
 
     /** Returns a constant, because the JVM would choose an identity hash code before the seed can, and libraries keep loaders in hash maps. */
     @Override
+    @SuppressWarnings("EqualsHashCode") // A loader equals only itself.
     public int hashCode() {
         return 1;
     }

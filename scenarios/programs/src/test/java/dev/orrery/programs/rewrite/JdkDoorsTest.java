@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.orrery.sim.system.Linux;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +73,8 @@ final class JdkDoorsTest {
         assumeTrue(Linux.isHost(), "unmodified Java applications need Linux");
         Set<String> harmless = harmless();
         Set<String> unknown = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Path.of(URI.create("jrt:/")).resolve("modules"))) {
+        try (Stream<Path> files =
+                Files.walk(FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules"))) {
             List<Path> classes = files.filter(file -> file.toString().endsWith(".class"))
                     .filter(file -> !harmless.contains(file.getName(1).toString()))
                     .toList();
