@@ -16,7 +16,8 @@
 
   <properties>
     <module.name>dev.orrery.programs</module.name>
-    <ratis.version>3.2.0</ratis.version>
+    <!-- The latest release for which ratis-metrics-default resolves. -->
+    <ratis.version>3.3.0</ratis.version>
   </properties>
 
   <dependencies>
@@ -51,7 +52,7 @@
     <!-- Netty, an embedded store, a Redis server in Java, and its client, as programs that others wrote. -->
     <dependency>
       <groupId>io.netty</groupId>
-      <artifactId>netty-codec</artifactId>
+      <artifactId>netty-codec-base</artifactId>
       <version>${netty.version}</version>
       <scope>test</scope>
     </dependency>
@@ -77,7 +78,7 @@
     <dependency>
       <groupId>org.jetbrains.kotlin</groupId>
       <artifactId>kotlin-reflect</artifactId>
-      <version>2.2.20</version>
+      <version>2.5.0</version>
       <scope>test</scope>
     </dependency>
     <!-- The client for the real PostgreSQL. -->
@@ -96,6 +97,7 @@
     <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups-raft</artifactId>
+      <!-- ConsensusTrials reproduces a bug of this version. -->
       <version>1.1.4.Final</version>
       <scope>test</scope>
     </dependency>

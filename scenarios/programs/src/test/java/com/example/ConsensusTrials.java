@@ -62,7 +62,6 @@ public final class ConsensusTrials {
         jGroupsRaft(1).run(Duration.ofSeconds(20));
     }
 
-    /** With seed 2, the only node that can win an election has just stepped down. */
     @Test
     void ratisIsLinearizable() {
         ratis(2).run(Duration.ofSeconds(20));

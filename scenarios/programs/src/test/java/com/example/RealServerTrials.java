@@ -23,6 +23,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.postgresql.Driver;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.params.SetParams;
 
 /** The installed PostgreSQL and Redis under faults, with pgjdbc and Jedis. All runs have seed 0 unless they name another. */
 public final class RealServerTrials {
@@ -162,7 +163,8 @@ public final class RealServerTrials {
         FinishedRun run = run(sim -> {
             Node cache = sim.redis("cache");
             sim.await(() -> cache.printed("Ready to accept connections"));
-            sim.run(() -> new Jedis("cache", 6379).setex("key", 60, "x".repeat(1_000_000)));
+            sim.run(() -> new Jedis("cache", 6379)
+                    .set("key", "x".repeat(1_000_000), SetParams.setParams().ex(60)));
             assertEquals(
                     1_000_000,
                     sim.call(() -> new Jedis("cache", 6379).get("key").length()));
