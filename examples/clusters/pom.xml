@@ -7,6 +7,7 @@
   <version>1</version>
   <packaging>pom</packaging>
 
+  <!-- The README documents its seed for this version of Kafka, which logs through SLF4J 1.7. -->
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId>
@@ -21,6 +22,6 @@
   </dependencies>
 
   <build>
-    <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies</defaultGoal>
+    <defaultGoal>org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies</defaultGoal>
   </build>
 </project>

@@ -5,7 +5,7 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -20,7 +20,7 @@
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
-      <version>0.7</version>
+      <version>0.9</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

@@ -5,7 +5,7 @@
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -34,7 +34,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <includes>
             <include>**/${selected}.java</include>
@@ -48,6 +48,7 @@
 
   <profiles>
     <profile>
+      <!-- grpc-stub 1.87.0 does not resolve. -->
       <id>grpc</id>
       <properties>
         <selected>Grpc</selected>
@@ -112,7 +113,7 @@
       <id>micronaut</id>
       <properties>
         <selected>Micronaut</selected>
-        <product.version>5.2.25</product.version>
+        <product.version>5.3.4</product.version>
       </properties>
       <dependencies>
         <dependency>
@@ -157,7 +158,7 @@
         <dependency>
           <groupId>com.h2database</groupId>
           <artifactId>h2</artifactId>
-          <version>2.4.240</version>
+          <version>2.6.260</version>
         </dependency>
       </dependencies>
     </profile>
@@ -165,7 +166,7 @@
       <id>spring-boot-4</id>
       <properties>
         <selected>SpringBoot4</selected>
-        <product.version>4.2.0</product.version>
+        <product.version>4.2.1</product.version>
       </properties>
       <dependencies>
         <dependency>
@@ -186,7 +187,7 @@
         <dependency>
           <groupId>com.h2database</groupId>
           <artifactId>h2</artifactId>
-          <version>2.4.240</version>
+          <version>2.6.260</version>
         </dependency>
       </dependencies>
     </profile>
@@ -194,7 +195,7 @@
       <id>spring-webflux</id>
       <properties>
         <selected>SpringWebFlux</selected>
-        <product.version>4.2.0</product.version>
+        <product.version>4.2.1</product.version>
       </properties>
       <dependencies>
         <dependency>
@@ -220,13 +221,14 @@
       </dependencies>
     </profile>
     <profile>
+      <!-- vertx-web 5.2.5 does not resolve. -->
       <id>vertx</id>
       <activation>
         <activeByDefault>true</activeByDefault>
       </activation>
       <properties>
         <selected>Vertx</selected>
-        <product.version>5.2.3</product.version>
+        <product.version>5.2.4</product.version>
       </properties>
       <dependencies>
         <dependency>
@@ -245,7 +247,7 @@
       <id>zookeeper</id>
       <properties>
         <selected>ZooKeeper</selected>
-        <product.version>3.9.7</product.version>
+        <product.version>3.10.0</product.version>
       </properties>
       <dependencies>
         <dependency>
@@ -261,12 +263,12 @@
         <dependency>
           <groupId>io.dropwizard.metrics</groupId>
           <artifactId>metrics-core</artifactId>
-          <version>4.1.12.1</version>
+          <version>4.2.40</version>
         </dependency>
         <dependency>
           <groupId>org.xerial.snappy</groupId>
           <artifactId>snappy-java</artifactId>
-          <version>1.1.10.5</version>
+          <version>1.1.10.13</version>
         </dependency>
       </dependencies>
     </profile>
