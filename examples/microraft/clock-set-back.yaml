@@ -1,6 +1,6 @@
 name: clock-set-back
 description: >
-  A bug of MicroRaft 0.7. A follower remembers the latest time of day at which it heard from the leader. After its clock
+  A bug of MicroRaft 0.9. A follower remembers the latest time of day at which it heard from the leader. After its clock
   is set back by a minute, that time lies in the future, and the follower trusts a dead leader for a minute. With a
   monotonic clock (the option clock) there is a new leader after seconds.
 system: {name: microraft, nodes: 3}
