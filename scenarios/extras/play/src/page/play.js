@@ -266,7 +266,7 @@ class Play {
 
   // Makes a change, and shows what follows from it.
   async change(change) {
-    if (await this.replace([...this.changes, change]) && this.paused && !isCalm()) this.play(true);
+    await this.replace([...this.changes, change], !isCalm());
   }
 
   takeBack(change) {
@@ -274,11 +274,12 @@ class Play {
   }
 
   // Runs the scenario with other changes. Keeps the present ones if it is invalid with them.
-  async replace(changes) {
+  async replace(changes, thenPlays = false) {
     this.changes = changes;
     const run = await this.compute(this.scenario, changes);
     if (run) {
       this.show(run, this.run);
+      if (thenPlays && this.paused) this.play(true);
       await this.keep();
     } else if (run !== undefined) {
       this.changes = this.run.changes;
