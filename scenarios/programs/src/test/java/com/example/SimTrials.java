@@ -439,6 +439,22 @@ public final class SimTrials {
         assertNotEquals(digest, runWithRandomFaults(6).result().extent().digest());
     }
 
+    static final class Compact {
+        void main() throws InterruptedException {
+            IO.println("started");
+            Thread.sleep(Duration.ofDays(1));
+        }
+    }
+
+    @Test
+    void instanceMainMethodWithoutParametersStartsAProgram() {
+        run(sim -> {
+            Node a = sim.start("a", Compact.class);
+            sim.sleep(ofSeconds(1));
+            assertTrue(a.printed("started"));
+        });
+    }
+
     /** The main class of a jar. */
     public static final class Application {
         public static final List<String> ARGUMENTS = new ArrayList<>();

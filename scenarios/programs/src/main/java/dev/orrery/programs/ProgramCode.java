@@ -3,12 +3,14 @@ package dev.orrery.programs;
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import java.io.Serializable;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /**
  * The code of a program.
@@ -63,31 +65,36 @@ record ProgramCode(ClassLoader classes, List<String> files, Entry entry) {
     }
 
     private static Entry main(String type, List<String> arguments) {
-        return (loader, self, servers) -> runMain(Hooks.forName(type, true, loader), arguments.toArray(String[]::new));
+        return (loader, self, servers) -> runMain(type, loader, arguments.toArray(String[]::new));
     }
 
-    private static void runMain(Class<?> type, String[] arguments) throws Throwable {
+    /** Calls the main method of a class as the {@code java} command does. */
+    static void runMain(String name, ProgramLoader loader, String[] arguments) throws Throwable {
+        Class<?> type = Hooks.forName(name, true, loader);
         Method main = mainMethod(type);
         main.setAccessible(true);
-        MethodHandles.lookup().unreflect(main).asFixedArity().invokeWithArguments((Object) arguments);
+        MethodHandle call = MethodHandles.lookup().unreflect(main).asFixedArity();
+        if (!Modifier.isStatic(main.getModifiers())) {
+            Constructor<?> constructor = type.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            call = call.bindTo(
+                    MethodHandles.lookup().unreflectConstructor(constructor).invoke());
+        }
+        call.invokeWithArguments(main.getParameterCount() == 0 ? List.of() : List.of((Object) arguments));
     }
 
     private static Method mainMethod(Class<?> type) {
-        for (Class<?> each = type; each != null; each = each.getSuperclass()) {
-            Method main = declaredMain(each);
-            if (main != null && Modifier.isStatic(main.getModifiers())) {
-                return main;
-            }
-        }
-        throw new IllegalArgumentException(type.getName()
-                + " has no static main(String[]) method: choose another class, or start it in a lambda expression");
+        return findMain(type, String[].class)
+                .or(() -> findMain(type))
+                .orElseThrow(() -> new IllegalArgumentException(type.getName()
+                        + " has no main method: choose another class, or start it in a lambda expression"));
     }
 
-    private static @Nullable Method declaredMain(Class<?> type) {
+    private static Optional<Method> findMain(Class<?> type, Class<?>... parameters) {
         try {
-            return type.getDeclaredMethod("main", String[].class);
-        } catch (NoSuchMethodException missing) {
-            return null;
+            return Optional.of(type.getDeclaredMethod("main", parameters));
+        } catch (NoSuchMethodException _) {
+            return Optional.ofNullable(type.getSuperclass()).flatMap(parent -> findMain(parent, parameters));
         }
     }
 }

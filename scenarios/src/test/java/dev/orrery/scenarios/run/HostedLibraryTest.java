@@ -15,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** MicroRaft, a library that knows nothing of the simulator, runs under it: correctly, and with the two bugs that were found this way. */
+/** MicroRaft, a library that knows nothing of the simulator, runs under it: correctly, with one bug that was found this way, and with the fix of another. */
 final class HostedLibraryTest {
     private static final Path CASES = Path.of("../examples/microraft");
 
@@ -44,7 +44,7 @@ final class HostedLibraryTest {
     }
 
     @Test
-    void serverWhosePreVoteNeverEndsLeavesTheGroupWithoutALeader() throws IOException {
+    void serverWhosePreVoteWasInterruptedCanStillBecomeLeader() throws IOException {
         assertExpected(run(read("pre-vote-never-ends.yaml"), 0));
     }
 
