@@ -91,7 +91,6 @@
                     <exclude>META-INF/LICENSE.txt</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/versions/**</exclude>
-                    <exclude>module-info.class</exclude>
                   </excludes>
                 </filter>
                 <filter>

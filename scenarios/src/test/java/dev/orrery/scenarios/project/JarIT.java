@@ -3,6 +3,7 @@ package dev.orrery.scenarios.project;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.cli.SampleCommands;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +26,21 @@ final class JarIT {
         assertEquals(0, outcome.exitCode(), outcome::toString);
         assertTrue(outcome.out().startsWith("orrery "), outcome::toString);
         assertEquals("", outcome.err());
+    }
+
+    @Test
+    void sampleCommandsOfTheLauncherWork(@TempDir Path folder) throws Exception {
+        List<String> words = List.of(
+                ProjectFiles.java().toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                ProjectFiles.jar().toString(),
+                SampleCommands.class.getName());
+        Program.Outcome outcome = new Program(words, folder, Map.of()).run();
+        assertEquals(
+                List.of(),
+                outcome.err().lines().filter(line -> line.startsWith("error")).toList());
+        assertTrue(Files.exists(folder.resolve("runs/balance/report.html")), outcome::toString);
     }
 
     @Test
