@@ -17,7 +17,18 @@ public final class AgreedOrder implements EffectListener {
      * @param clientId its session
      * @param sequenceNum its number in the session
      */
-    public record CommandId(long clientId, long sequenceNum) {}
+    public record CommandId(long clientId, long sequenceNum) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof CommandId that && clientId == that.clientId && sequenceNum == that.sequenceNum;
+        }
+
+        /** Keeps sessions apart, whereas a record's own hash collides as soon as a session has 31 commands. */
+        @Override
+        public int hashCode() {
+            return Long.hashCode(clientId * 0x9E3779B97F4A7C15L + sequenceNum);
+        }
+    }
 
     /**
      * The reports of the replicas that {@link #places} does not have yet: client, number in its session, and place, three elements for each
