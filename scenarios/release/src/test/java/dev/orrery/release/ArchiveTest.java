@@ -82,6 +82,19 @@ final class ArchiveTest {
     }
 
     @Test
+    void classCacheWorksInAnyHeapAndWithAnyCollector() throws Exception {
+        String out = Release.succeeds(
+                folder, Map.of("XDG_CACHE_HOME", folder.resolve("a cache").toString()), """
+                tar -xzf "$RELEASE/$NAME.tar.gz"
+                for options in -XX:MaxRAM=1g -Xmx64m -Xmx40g -XX:+UseZGC; do
+                    JAVA_TOOL_OPTIONS=$options "$NAME/bin/orrery" sweep raft-leader-isolated --seeds 1 --quiet
+                done
+                test -s "$XDG_CACHE_HOME"/orrery/*.aot
+                """);
+        assertEquals(4, out.lines().filter(line -> line.startsWith("PASSED")).count(), out);
+    }
+
+    @Test
     void zipAndTarHaveTheSameFilesInOneFolder() throws Exception {
         String names = Release.succeeds(folder, Map.of(), """
                 mkdir tar zip

@@ -68,10 +68,10 @@ final class LauncherTest {
     @ParameterizedTest
     @CsvSource({
         "run sweep, -XX:+UseSerialGC -XX:Tier4InvocationThreshold=100000",
-        "sweep x, -XX:+UseParallelGC -Xmn256m",
+        "sweep x, -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy -XX:InitialRAMPercentage=3.5",
         "list, -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-        "maelstrom -w x, -XX:+UseSerialGC -Xmn128m",
-        "maelstrom -w x --seeds 9, -XX:+UseParallelGC -Xmn64m"
+        "maelstrom -w x, -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
+        "maelstrom -w x --seeds 9, -XX:+UseParallelGC -XX:-UseAdaptiveSizePolicy"
     })
     void commandGetsItsOptionsFromTheTable(String command, String options) throws Exception {
         List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
