@@ -28,7 +28,7 @@ final class NodeTable {
         int name = column(header, NAME);
         // A single column could also be a list that has a node with such a name, and a list may start with any comment.
         if (name < 0
-                || header.cells().size() == 1
+                || (header.cells().size() == 1 && !text.startsWith("sep="))
                 || text.lines()
                         .skip(header.line() - 1L)
                         .limit(1)

@@ -20,10 +20,10 @@ public record Sample(List<String> lines) {
         return new Sample(lastIsCut ? lines.subList(0, lines.size() - 1) : lines);
     }
 
-    /** Returns the lines that are neither blank nor comments. */
+    /** Returns the lines that are not blank, not comments, and not a hint for the separator. */
     public List<String> content() {
         return lines.stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .filter(line -> !line.isBlank() && !line.startsWith("#") && !namesSeparator(line))
                 .toList();
     }
 

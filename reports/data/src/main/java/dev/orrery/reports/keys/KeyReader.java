@@ -129,7 +129,12 @@ public final class KeyReader {
             return content.size() == 1 ? "a list on one line" : "a table or a log";
         }
         boolean quoted = sample.mostly(line -> line.startsWith("\"") && line.endsWith("\""));
-        return quoted || (content.size() > 1 && KeyTable.isKeyHeading(content.get(0))) ? "a table" : null;
+        // The lines with spaces above a heading are titles.
+        boolean hasHeading = content.stream()
+                .dropWhile(line -> line.strip().contains(" "))
+                .limit(1)
+                .anyMatch(KeyTable::isKeyHeading);
+        return quoted || (content.size() > 1 && hasHeading) ? "a table" : null;
     }
 
     private static boolean isJson(Sample sample) {

@@ -14,7 +14,16 @@ final class Outcomes {
     /** Returns the outcome of a word such as {@code ok}, or null if the word is unknown. */
     static @Nullable Outcome ofWord(String word) {
         return switch (word.toLowerCase(Locale.ROOT)) {
-            case "ok", "true", "pass", "passed", "done", "success", "succeeded", "complete", "completed" -> Outcome.OK;
+            case "ok",
+                    "true",
+                    "pass",
+                    "passed",
+                    "done",
+                    "success",
+                    "successful",
+                    "succeeded",
+                    "complete",
+                    "completed" -> Outcome.OK;
             case "fail", "false", "failed", "failure", "error", "err", "ko" -> Outcome.FAILED;
             case "info", "unknown", "timeout" -> Outcome.UNKNOWN;
             case "open" -> Outcome.IN_PROGRESS;
@@ -28,7 +37,7 @@ final class Outcomes {
     }
 
     /**
-     * Returns the outcome of a status, or null if the status is invalid.
+     * Returns the outcome of a status, or null if the status is invalid. A word may have details, as in {@code Failed: refused}.
      *
      * @param isHttp whether the log has HTTP statuses. Then 0 means that there was no response, but in gRPC it means success
      */
@@ -38,7 +47,7 @@ final class Outcomes {
         }
         return isHttp && (status.equals("0") || status.equals("-1") || status.startsWith("Non HTTP"))
                 ? Outcome.FAILED
-                : ofWord(status);
+                : ofWord(status.contains(":") ? status.substring(0, status.indexOf(':')) : status);
     }
 
     static boolean isHttp(String status) {

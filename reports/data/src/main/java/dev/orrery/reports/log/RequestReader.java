@@ -44,6 +44,7 @@ public final class RequestReader {
     private final RowFields fields;
     private final RowOutcome outcomes;
     private boolean needsTimes;
+    private long rows;
     private long unreadable;
     private long unrecognized;
     private long requests;
@@ -116,6 +117,7 @@ public final class RequestReader {
 
             Rows.Line kind = line.isBlank() ? Rows.Line.HEADER : columns.rows.read(line, lines);
             columns.findFailureFields();
+            rows += kind == Rows.Line.ROW ? 1 : 0;
             if (kind == Rows.Line.ROW && filter.accepts(number)) {
                 readTimes(number);
                 if (period.contains(clock.start(), clock.duration(), number)) {
@@ -129,6 +131,11 @@ public final class RequestReader {
                 unreadable++;
                 anomalies.add("skipped %s with missing, extra or malformed fields", number);
             }
+        }
+        if (unreadable > rows && columns.rows instanceof TableRows) {
+            throw new InvalidLineException(
+                    1,
+                    "most rows have more or fewer cells than this table has columns; name every column in the header, and quote cells that contain the separator");
         }
         if (footer > 0) {
             throw new InvalidLineException(footer, NOT_A_REQUEST);

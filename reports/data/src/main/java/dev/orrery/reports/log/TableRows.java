@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rows of a table with a header, or with the default columns of JMeter or vegeta. */
+/** The rows of a table with a header, with the default columns of JMeter or vegeta, or with numbered columns. */
 final class TableRows implements Rows {
     private static final Pattern JMETER = Pattern.compile("\\d{13},\\d+,.*,(?:text|bin|),(?:true|false),.*");
     private static final Pattern VEGETA = Pattern.compile("\\d{19},\\d{1,3},\\d+,\\d+,\\d+,.*");
@@ -21,7 +22,7 @@ final class TableRows implements Rows {
     private final TextTable table;
     private final Delimiter delimiter;
     private final List<String> names;
-    /** Whether the first row stands in for a header, so that you can select a column such as {@code 64}. */
+    /** Whether the first row is the header although it has numbers, because it has a known or requested name such as {@code 64}. */
     private final boolean hasNumbersAsNames;
 
     private final boolean hasDecimalCommas;
@@ -54,10 +55,21 @@ final class TableRows implements Rows {
         delimiter = table.delimiter();
         List<String> defaults =
                 table.names().isEmpty() ? defaultNames(sample.lines().get((int) table.firstLine() - 1)) : List.of();
-        hasNumbersAsNames = table.names().isEmpty() && defaults.isEmpty();
-        names = hasNumbersAsNames
-                ? table.firstRows().stream().findFirst().orElse(List.of())
-                : defaults.isEmpty() ? table.names() : defaults;
+        List<String> firstRow = table.firstRows().stream().findFirst().orElse(List.of());
+        hasNumbersAsNames = table.names().isEmpty()
+                && defaults.isEmpty()
+                && firstRow.stream().anyMatch(isName);
+        if (!table.names().isEmpty()) {
+            names = table.names();
+        } else if (hasNumbersAsNames) {
+            names = firstRow;
+        } else {
+            names = defaults.isEmpty()
+                    ? IntStream.rangeClosed(1, table.width())
+                            .mapToObj(column -> "column" + column)
+                            .toList()
+                    : defaults;
+        }
         starts = new int[names.size() + 1];
         hasDecimalCommas = delimiter != Delimiter.COMMA
                 && table.firstRows().stream()

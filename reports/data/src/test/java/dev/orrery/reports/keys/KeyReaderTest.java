@@ -53,6 +53,12 @@ final class KeyReaderTest {
         assertEquals(expected, keys(KeyReader.wholeLines(new ByteArrayInputStream(file), "")));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Cache export\nkey\na\nb\n", "sep=;\nkey\na\nb\n"})
+    void linesAboveTheHeadingOfASingleColumnAreNotKeys(String table) throws Exception {
+        assertEquals(List.of("a", "b"), keys(open(table, null)));
+    }
+
     @Test
     void joinedTableWithAnotherColumnOrderIsRejected() {
         assertThrows(InvalidLineException.class, () -> keys(open("key,user\na,u\nb,v\nuser,key\nu,a\n", null)));

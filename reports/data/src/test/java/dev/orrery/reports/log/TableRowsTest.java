@@ -3,7 +3,9 @@ package dev.orrery.reports.log;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.sim.request.Request.Outcome;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -62,6 +64,28 @@ final class TableRowsTest {
         }
         assertEquals(List.of(7_000_000L, 9_000_000L), durations);
         assertFalse(log.has(LogField.START));
+    }
+
+    @Test
+    void firstRowOfATableWithoutAHeaderIsARequest() throws IOException {
+        RequestReader log = RequestReader.open(
+                new ByteArrayInputStream("a,3.5,Yes\nb,1.5,No\n".getBytes(UTF_8)),
+                LogOptions.DETECT.withFormat("duration=column2:ms"));
+        assertEquals(3_500_000, Objects.requireNonNull(log.next()).duration());
+    }
+
+    @Test
+    void tableIsRejectedOnlyIfMostRowsDoNotFitItsHeader() throws IOException {
+        String start = "latency_ms,source\n7,a\n8,1,1,b\n";
+        assertEquals(2, requests(start + "9,c\n").size());
+        assertThrows(InvalidLineException.class, () -> requests(start + "9,1,1,c\n"));
+    }
+
+    @Test
+    void statusMayHaveDetails() throws IOException {
+        RequestReader log = open("latency_ms,status\n7,Successful\n8,Failed: refused\n");
+        assertEquals(Outcome.OK, Objects.requireNonNull(log.next()).outcome());
+        assertEquals(Outcome.FAILED, Objects.requireNonNull(log.next()).outcome());
     }
 
     @Test
