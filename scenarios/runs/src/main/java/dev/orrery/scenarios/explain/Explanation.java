@@ -6,6 +6,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Check;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -70,7 +71,7 @@ public record Explanation(
                 null,
                 null,
                 0,
-                Timeline.of(way.replay().trace(), scenario, result, signature.check(), null),
+                Timeline.of(way.replay().trace(), scenario, result, signature.check(), null, Progress.NONE),
                 List.of(),
                 List.of());
     }

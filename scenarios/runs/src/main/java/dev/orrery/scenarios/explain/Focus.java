@@ -17,7 +17,9 @@ import java.util.stream.Stream;
 
 /** The keys and values that a violation is about, as far as the text of its message and of the steps reveals them. */
 final class Focus {
-    private static final Pattern KEY = Pattern.compile("(?:\\bkey:?|(?:invokes|its) \\S+ of) (\\w+)");
+    /** Starts with a letter instead of a word boundary, which is much faster on the text of a long run. */
+    private static final Pattern KEY = Pattern.compile("(?:k(?<!\\wk)ey:?|i(?:nvokes|ts) \\S+ of) (\\w+)");
+
     private static final Pattern ENTRY = Pattern.compile("(\\w+)\\[(\\w+)]");
 
     private final Set<String> violated;

@@ -156,7 +156,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 depth == Depth.FACTS || subject.scenario().system().isExternal()
                         ? null
                         : variations.within("suspect lines", () -> SuspectLines.of(run, variations));
-        Timeline timeline = Timeline.of(trace, executed, result, signature.check(), suspects);
+        Timeline timeline = Timeline.of(trace, executed, result, signature.check(), suspects, recorded.progress());
         return new Explanation(
                 signature,
                 whole.result(),

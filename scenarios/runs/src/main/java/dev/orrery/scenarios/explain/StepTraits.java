@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *     message with such a value that its node has already replaced
  */
 record StepTraits(String shape, Set<String> numbers, boolean changesNode, boolean isSetback) {
-    private static final Pattern NUMBER = Pattern.compile("\\b\\d{1,18}");
+    private static final Pattern NUMBER = Pattern.compile("\\d(?<!\\w\\d)\\d{0,17}");
     private static final Pattern FIELD = Pattern.compile("\\b\\w++: \\d++");
     private static final Pattern VALUES = Pattern.compile("\\[[^]]*+]|0x\\p{XDigit}++|-?\\d++");
 

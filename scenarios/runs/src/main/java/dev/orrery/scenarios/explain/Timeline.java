@@ -14,6 +14,7 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.trace.TraceStep;
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -51,12 +52,18 @@ public record Timeline(
     /** Runs a failing scenario, and returns its timeline. */
     public static Timeline of(Subject subject, Seed seed, String check, Progress progress) {
         FinishedRun run = ExplainedRun.record(subject, seed, RunOptions.LEAN.progress(progress), (trace, event) -> {});
-        return of(run.trace(), subject.scenario(), run.result(), check, null);
+        return of(run.trace(), subject.scenario(), run.result(), check, null, Progress.NONE);
     }
 
     static Timeline of(
-            Trace trace, Scenario scenario, RunResult result, String check, @Nullable SuspectLines suspects) {
-        List<TraceStep> steps = trace.steps();
+            Trace trace,
+            Scenario scenario,
+            RunResult result,
+            String check,
+            @Nullable SuspectLines suspects,
+            Progress progress) {
+        List<TraceStep> all = trace.steps();
+        List<TraceStep> steps = cancellable(all, progress);
 
         Optional<CheckVerdict> verdict = result.checks().stream()
                 .filter(each -> each.name().equals(check))
@@ -69,7 +76,23 @@ public record Timeline(
                 focus,
                 step -> evidence.contains(step.number()) && !step.node().isEmpty(),
                 message);
-        return new Timeline(steps, selection.select(KEY_STEPS), suspects, focus, trace.from());
+        return new Timeline(all, selection.select(KEY_STEPS), suspects, focus, trace.from());
+    }
+
+    /** Returns a view that throws once the progress is cancelled, because the passes over a long run take seconds. */
+    private static List<TraceStep> cancellable(List<TraceStep> steps, Progress progress) {
+        return new AbstractList<>() {
+            @Override
+            public TraceStep get(int index) {
+                ExplainedRun.requireNotCancelled(progress);
+                return steps.get(index);
+            }
+
+            @Override
+            public int size() {
+                return steps.size();
+            }
+        };
     }
 
     /** Returns the numbers of the steps that show the violation. */
