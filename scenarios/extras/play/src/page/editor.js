@@ -2,8 +2,11 @@
 class Editor {
   constructor(play) {
     this.play = play;
-    this.drafts = new Map(); // By the scenario that was edited.
-    byId("editor").addEventListener("input", () => this.drafts.set(play.run.scenario, byId("editor").value));
+    this.drafts = new Map(); // By the scenario that was edited, without the changes by clicks.
+    byId("editor").addEventListener("input", () => this.drafts.set(play.scenario, byId("editor").value));
+    addEventListener("beforeunload", event => {
+      if (this.drafts.has(play.scenario)) event.preventDefault();
+    });
   }
 
   show(isEditing) {
@@ -11,13 +14,12 @@ class Editor {
     byId("scenario").hidden = byId("reading").hidden = isEditing;
     byId(isEditing ? "editor-problem" : "top-problem").append(byId("problem")); // Errors are shown where they are made.
     if (!isEditing) return;
-    const { scenario } = this.play.run;
-    byId("editor").value = this.drafts.get(scenario) ?? scenario;
+    byId("editor").value = this.drafts.get(this.play.scenario) ?? this.play.run.scenario;
     byId("editor").focus();
   }
 
   async apply() {
-    const { scenario } = this.play.run;
+    const { scenario } = this.play;
     if (await this.play.load({ ...this.play.game(), scenario: byId("editor").value, changes: [], at: undefined })) this.drafts.delete(scenario);
   }
 
@@ -27,7 +29,7 @@ class Editor {
       this.play.engine.cancel();
       return;
     }
-    this.drafts.delete(this.play.run.scenario);
+    this.drafts.delete(this.play.scenario);
     this.show(false);
     this.play.report("");
   }

@@ -137,7 +137,9 @@ class Panel {
       return { ...check, message, item, when: check.verdict === "fail" ? check.at ?? run.end : run.end };
     });
     byId("checks").replaceChildren(...this.checks.map(check => check.item));
-    const hasFailed = this.checks.some(isFailed), isOpen = !hasFailed && !result.expected && this.play.lessons.hasGoal(run);
+    const hasFailed = this.checks.some(isFailed);
+    const isGoalMet = result.expect === "pass" ? result.thresholds.every(one => one.verdict === "pass") : result.expected;
+    const isOpen = !hasFailed && !isGoalMet && this.play.lessons.hasGoal(run);
     const [tone, words] = isOpen ? ["", "goal not reached"]
       : result.expected ? [result.verdict, result.verdict === "pass" ? "✓ pass" : "✗ expected failure"]
         : result.verdict === "inconclusive" ? ["", "? inconclusive"] : ["fail", "✗ fail"];

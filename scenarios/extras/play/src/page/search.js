@@ -51,7 +51,8 @@ class BugSearch {
           words: "A check fails with random faults and this seed. The run is stopped just before. Undo returns to your run." };
       }
     }
-    return { changes: null, words: `No check failed with ${BugSearch.SEEDS} seeds and random faults in this scenario.` };
+    const scope = run.result.thresholds.length > 0 ? " The search ignores thresholds." : "";
+    return { changes: null, words: `No check failed with ${BugSearch.SEEDS} seeds and random faults in this scenario.${scope}` };
   }
 }
 

@@ -45,7 +45,7 @@ final class ChecksSection {
                 .markup(
                         "Verdict",
                         (cell, check) -> cell.element(
-                                "span", checks.contains(check) ? "not exercised" : "switched off", "class", "badge"))
+                                "span", checks.contains(check) ? "not exercised" : "does not apply", "class", "badge"))
                 .name("Check", CheckVerdict::name)
                 .text("Reason", check -> String.valueOf(check.notExercised()))
                 .writeIfAny(page);

@@ -5,13 +5,20 @@ class Viewer {
     this.load(run);
   }
 
+  // Returns the texts that a step shows, as a reader would type them: after its node, and with its labels in one row.
+  textsOf(step) {
+    const labels = this.diagram.labels(step);
+    const texts = [...step.events.map(event => this.words.of(event)), ...labels, labels.join(" ")];
+    return [...texts, ...texts.map(text => `${step.node ?? ""} ${text}`)];
+  }
+
   // Shows a run, replacing the one shown before.
   load(run) {
     const { index, texts } = run;
     this.run = run;
     this.index = index;
     this.trace = new Trace(index, texts);
-    this.filter = new Filter(index, step => [...step.events.map(event => this.words.of(event)), ...this.diagram.labels(step)]);
+    this.filter = new Filter(index, step => this.textsOf(step));
     byId("routine").checked = this.filter.isSmall;
     this.view = new Viewport(this.trace, this.filter);
     this.states = new States(this.trace);

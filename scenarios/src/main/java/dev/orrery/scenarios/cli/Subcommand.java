@@ -69,6 +69,6 @@ abstract class Subcommand implements Callable<Integer> {
 
     /** Returns the whole command line, for a report that shows how it was made. */
     final String typedCommand() {
-        return Reproduction.anywhere(spec.root().commandLine().getParseResult().originalArgs());
+        return Reproduction.repeating(spec.root().commandLine().getParseResult().originalArgs());
     }
 }

@@ -40,8 +40,7 @@ final class BalancePage {
         SimulationReport simulation = report.simulation();
         report.origin().warnings().forEach(page::warning);
         if (!report.verdicts().isEmpty()) {
-            String checked = Format.count(report.verdicts().size(), "threshold") + " checked";
-            page.verdict(report.verdict(), checked + report.qualifier());
+            page.verdict(report.verdict(), report.thresholdsMet());
             report.verdicts().forEach(verdict -> page.check(report.verdict(verdict), verdict.text()));
         }
         if (simulation != null) {

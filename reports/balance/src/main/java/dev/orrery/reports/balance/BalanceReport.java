@@ -6,6 +6,7 @@ import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.OutputKind;
@@ -145,8 +146,16 @@ public final class BalanceReport {
                         : findings.balance(!origin.uncertainties().isEmpty());
     }
 
+    /** Returns the words after the verdict, such as {@code 2 of 3 thresholds met}. */
+    public String thresholdsMet() {
+        long met = verdicts().stream()
+                .filter(each -> verdict(each) == Verdict.PASS)
+                .count();
+        return met + " of " + Format.count(verdicts().size(), "threshold") + " met" + qualifier();
+    }
+
     /** Returns the words that qualify the verdict if it is about no real keys, or about hashing that the nodes do not use. */
-    public String qualifier() {
+    private String qualifier() {
         return (analysis.isKeyless ? " without --keys" : "")
                 + (placesKeys() && analysis.input.isHypothetical() ? " (hypothetical: with hashing)" : "");
     }

@@ -422,6 +422,25 @@ class PageTest {
     }
 
     @Test
+    void textInTheEditorSurvivesAChange() {
+        edit("duration: 6s", "duration: 5s");
+        page.change(() -> page.click("[data-do=seed]"));
+
+        page.click("[data-do=edit]");
+        assertTrue(page.text("byId('editor').value").contains("duration: 5s"));
+        page.click("[data-do=cancel]");
+    }
+
+    @Test
+    void goalOfAnInconclusiveRunShowsTheReason() {
+        page.value(
+                "play.lessons.reset('no-majority').then(() => play.replace([serverChange('kill', play.run.servers, 1e6, {})]))");
+
+        assertEquals("? inconclusive", page.text("byId('verdict').textContent"));
+        assertFalse(page.value("byId('broken').hidden").asBoolean());
+    }
+
+    @Test
     void longRunCanBeCancelled() {
         edit("duration: 6s", "duration: 100h");
         page.click("[data-do=apply]");

@@ -4,6 +4,7 @@ import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +39,13 @@ public record Reproduction(String scenario, Seed seed, List<String> options) {
     /** Returns a command for any place where {@code orrery} is on the path. */
     public static String anywhere(List<String> words) {
         return line("orrery", words);
+    }
+
+    /** Returns the command with the arguments that the user gave, which may start with an option. */
+    public static String repeating(List<String> arguments) {
+        return Stream.concat(Stream.of("orrery"), arguments.stream())
+                .map(Reproduction::quoted)
+                .collect(Collectors.joining(" "));
     }
 
     /** Returns the scenario, followed by the options. */

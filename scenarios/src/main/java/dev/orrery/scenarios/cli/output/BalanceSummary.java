@@ -42,11 +42,7 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         if (report.verdict() == Verdict.INCONCLUSIVE) {
             lines.add(symbols.uncertain("INCONCLUSIVE") + "  " + report.uncertainty());
         } else if (!verdicts.isEmpty()) {
-            lines.add(symbols.verdict(report.verdict()) + "  "
-                    + verdicts.stream()
-                            .filter(each -> report.verdict(each) == Verdict.PASS)
-                            .count() + " of "
-                    + Format.count(verdicts.size(), "threshold") + " met" + report.qualifier());
+            lines.add(symbols.verdict(report.verdict()) + "  " + report.thresholdsMet());
         }
         if (simulation != null) {
             lines.add(TextLayout.field(

@@ -3,6 +3,7 @@ package dev.orrery.play.engine;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
+import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
@@ -167,7 +168,12 @@ public final class PlayEngine {
     }
 
     private static String report(ScenarioReader.Reading reading) {
-        return new ProblemReport(reading.sources(), reading.problems()).text();
+        boolean lacksSystem =
+                reading.problems().stream().anyMatch(problem -> problem.code() == ProblemCode.UNKNOWN_SYSTEM);
+        return new ProblemReport(reading.sources(), reading.problems()).text()
+                + (lacksSystem
+                        ? "The playground omits load-balancer, services and real servers. For those, use `orrery run`.\n"
+                        : "");
     }
 
     /** Keeps the beginning of a trace: a browser cannot show more. */
