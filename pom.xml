@@ -696,7 +696,7 @@
 
     <!--
       The format check, Error Prone and NullAway: `mvn -Plint clean test-compile`. Without `clean`, up-to-date classes are not checked.
-      .ci/lint fails on each warning, unless .ci/lint-exempt lists the file as older than the check.
+      .ci/lint fails on each warning about a source file, unless .ci/lint-exempt lists the file as older than the check.
       These tools use the compiler's internals, and each JDK adds warnings, so in the default build a new JDK would break users' builds.
     -->
     <profile>

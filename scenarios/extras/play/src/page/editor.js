@@ -2,10 +2,13 @@
 class Editor {
   constructor(play) {
     this.play = play;
-    this.drafts = new Map(); // By the scenario that was edited, without the changes by clicks.
-    byId("editor").addEventListener("input", () => this.drafts.set(play.scenario, byId("editor").value));
+    this.drafts = new Map(); // By the scenario that was edited, with the lines of the changes that the text includes.
+    byId("editor").addEventListener("input", () => {
+      const included = this.drafts.get(play.scenario)?.included ?? play.changes.map(({ line }) => line);
+      this.drafts.set(play.scenario, { text: byId("editor").value, included });
+    });
     addEventListener("beforeunload", event => {
-      if (this.drafts.has(play.scenario)) event.preventDefault();
+      if (this.drafts.size > 0) event.preventDefault();
     });
   }
 
@@ -14,13 +17,15 @@ class Editor {
     byId("scenario").hidden = byId("reading").hidden = isEditing;
     byId(isEditing ? "editor-problem" : "top-problem").append(byId("problem")); // Errors are shown where they are made.
     if (!isEditing) return;
-    byId("editor").value = this.drafts.get(this.play.scenario) ?? this.play.run.scenario;
+    byId("editor").value = this.drafts.get(this.play.scenario)?.text ?? this.play.run.scenario;
     byId("editor").focus();
   }
 
   async apply() {
     const { scenario } = this.play;
-    if (await this.play.load({ ...this.play.game(), scenario: byId("editor").value, changes: [], at: undefined })) this.drafts.delete(scenario);
+    const draft = this.drafts.get(scenario);
+    const later = draft ? this.play.changes.filter(({ line }) => !draft.included.includes(line)) : [];
+    if (await this.play.load({ ...this.play.game(), scenario: byId("editor").value, changes: later, at: undefined })) this.drafts.delete(scenario);
   }
 
   // Cancels the run of the text if there is one, and otherwise discards the text.

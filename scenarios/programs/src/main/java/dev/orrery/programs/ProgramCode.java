@@ -1,5 +1,9 @@
 package dev.orrery.programs;
 
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import java.io.Serializable;
@@ -91,9 +95,12 @@ record ProgramCode(ClassLoader classes, List<String> files, Entry entry) {
     }
 
     private static Optional<Method> findMain(Class<?> type, Class<?>... parameters) {
-        try {
-            return Optional.of(type.getDeclaredMethod("main", parameters));
-        } catch (NoSuchMethodException _) {
+        Stream<Method> declared = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredMethods()));
+        return Stream.concat(declared, Stream.of(type.getMethods()))
+                .filter(method -> method.getName().equals("main") && Arrays.equals(method.getParameterTypes(), parameters))
+                .filter(method -> method.getReturnType() == void.class && !Modifier.isPrivate(method.getModifiers()))
+                .findFirst(); catch (NoSuchMethodException _) {
             return Optional.ofNullable(type.getSuperclass()).flatMap(parent -> findMain(parent, parameters));
         }
     }

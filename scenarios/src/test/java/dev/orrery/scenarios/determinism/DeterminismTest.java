@@ -81,7 +81,7 @@ final class DeterminismTest {
 
     @Test
     @Tag("slow")
-    void runsAreEqualOnALaterJdkWithAnotherLocaleTimeZoneAndEncoding() throws Exception {
+    void runsAreEqualInAnotherJvmWithAnotherLocaleTimeZoneAndEncoding() throws Exception {
         Machine machine = elsewhere.isPresent() ? elsewhere.orElseThrow() : Machine.elsewhere(SCENARIOS);
         assertEquals(expected, machine.fingerprints());
     }

@@ -1,6 +1,7 @@
 package dev.orrery.reports.nodes;
 
 import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.input.Sample;
 import dev.orrery.reports.input.SmallTable;
 import dev.orrery.reports.input.SmallTable.Row;
 import java.util.List;
@@ -28,7 +29,7 @@ final class NodeTable {
         int name = column(header, NAME);
         // A single column could also be a list that has a node with such a name, and a list may start with any comment.
         if (name < 0
-                || (header.cells().size() == 1 && !text.startsWith("sep="))
+                || (header.cells().size() == 1 && text.lines().limit(1).noneMatch(Sample::namesSeparator))
                 || text.lines()
                         .skip(header.line() - 1L)
                         .limit(1)

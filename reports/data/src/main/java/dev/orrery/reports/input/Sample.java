@@ -36,7 +36,7 @@ public record Sample(List<String> lines) {
     }
 
     /** Returns whether a line is Excel's hint for the separator, such as {@code sep=;}. */
-    static boolean namesSeparator(String line) {
+    public static boolean namesSeparator(String line) {
         return line.matches("\"?sep=.\"?");
     }
 

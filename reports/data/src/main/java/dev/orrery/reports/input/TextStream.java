@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
@@ -96,9 +95,7 @@ public record TextStream(InputStream content, String head, List<String> steps) {
     }
 
     private static TextStream peek(InputStream in, List<String> steps) throws IOException {
-        // On JDK 21, readNBytes(int) seeks in a file, which fails for a named pipe.
-        byte[] buffer = new byte[HEAD_BYTES];
-        byte[] head = Arrays.copyOf(buffer, in.readNBytes(buffer, 0, HEAD_BYTES));
+        byte[] head = in.readNBytes(HEAD_BYTES);
         // A terminal reports the end of its input only once.
         InputStream rest = head.length < HEAD_BYTES ? InputStream.nullInputStream() : in;
         InputStream content = new SequenceInputStream(new ByteArrayInputStream(head), rest) {

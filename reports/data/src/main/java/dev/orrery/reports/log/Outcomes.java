@@ -37,7 +37,7 @@ final class Outcomes {
     }
 
     /**
-     * Returns the outcome of a status, or null if the status is invalid. A word may have details, as in {@code Failed: refused}.
+     * Returns the outcome of a status, or null if the status is invalid. A failure may have details, as in {@code Failed: refused}.
      *
      * @param isHttp whether the log has HTTP statuses. Then 0 means that there was no response, but in gRPC it means success
      */
@@ -45,9 +45,11 @@ final class Outcomes {
         if (isHttp(status)) {
             return status.charAt(0) >= '1' && status.charAt(0) <= '3' ? Outcome.OK : Outcome.FAILED;
         }
-        return isHttp && (status.equals("0") || status.equals("-1") || status.startsWith("Non HTTP"))
+        boolean hasNoResponse = isHttp && (status.equals("0") || status.equals("-1") || status.startsWith("Non HTTP"));
+        int colon = status.indexOf(':');
+        return hasNoResponse || (colon > 0 && ofWord(status.substring(0, colon)) == Outcome.FAILED)
                 ? Outcome.FAILED
-                : ofWord(status.contains(":") ? status.substring(0, status.indexOf(':')) : status);
+                : ofWord(status);
     }
 
     static boolean isHttp(String status) {

@@ -422,13 +422,14 @@ class PageTest {
     }
 
     @Test
-    void textInTheEditorSurvivesAChange() {
+    void textInTheEditorAndALaterChangeBothApply() {
         edit("duration: 6s", "duration: 5s");
         page.change(() -> page.click("[data-do=seed]"));
 
         page.click("[data-do=edit]");
-        assertTrue(page.text("byId('editor').value").contains("duration: 5s"));
-        page.click("[data-do=cancel]");
+        page.change(() -> page.click("[data-do=apply]"));
+        assertEquals(5e9, page.value("play.run.end").asDouble());
+        assertEquals("seed=8", page.text("linesOf(play.changes)"));
     }
 
     @Test
