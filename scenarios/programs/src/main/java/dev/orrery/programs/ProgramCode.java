@@ -1,9 +1,5 @@
 package dev.orrery.programs;
 
-import java.util.Arrays;
-import java.util.Objects;
-import java.util.stream.Stream;
-
 import dev.orrery.programs.hook.Hooks;
 import dev.orrery.programs.rewrite.ProgramLoader;
 import java.io.Serializable;
@@ -13,8 +9,11 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The code of a program.
@@ -98,10 +97,9 @@ record ProgramCode(ClassLoader classes, List<String> files, Entry entry) {
         Stream<Method> declared = Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
                 .flatMap(each -> Stream.of(each.getDeclaredMethods()));
         return Stream.concat(declared, Stream.of(type.getMethods()))
-                .filter(method -> method.getName().equals("main") && Arrays.equals(method.getParameterTypes(), parameters))
+                .filter(method ->
+                        method.getName().equals("main") && Arrays.equals(method.getParameterTypes(), parameters))
                 .filter(method -> method.getReturnType() == void.class && !Modifier.isPrivate(method.getModifiers()))
-                .findFirst(); catch (NoSuchMethodException _) {
-            return Optional.ofNullable(type.getSuperclass()).flatMap(parent -> findMain(parent, parameters));
-        }
+                .findFirst();
     }
 }

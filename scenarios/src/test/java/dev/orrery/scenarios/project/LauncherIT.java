@@ -124,7 +124,7 @@ final class LauncherIT {
         Program.Outcome outcome = program.run();
         assertEquals(70, outcome.exitCode(), outcome::toString);
         assertEquals("", outcome.out());
-        assertTrue(outcome.err().contains("apt install maven"), outcome::toString);
+        assertTrue(outcome.err().contains("https://maven.apache.org/install.html"), outcome::toString);
     }
 
     @Test

@@ -46,10 +46,13 @@ final class Drain {
     private static List<Request> finished(List<Request> queue, List<Request> all, long end) {
         Request oldest = queue.get(0);
         long responses = 0;
+        long ahead = 0;
         long fastest = Long.MAX_VALUE;
         for (Request request : all) {
             if (request.isFinished() && request.name().equals(oldest.name())) {
-                responses += request.endedAt() > oldest.dueAt() ? size(request) : 0;
+                long meanwhile = request.endedAt() > oldest.dueAt() ? size(request) : 0;
+                responses += meanwhile;
+                ahead += request.dueAt() <= oldest.dueAt() ? meanwhile : 0;
                 fastest = request.succeeded() ? Math.min(fastest, request.latency()) : fastest;
             }
         }
@@ -59,11 +62,13 @@ final class Drain {
             return List.of();
         }
 
+        // Responses that overtook a queue, such as those of an idle server, do not shorten it.
+        long drained = ahead >= MIN_RESPONSES ? ahead : responses;
         List<Request> finished = new ArrayList<>();
         double position = 0;
         for (Request request : queue) {
             position += size(request);
-            finished.add(request.ending(end + (long) (position * waited / responses), Outcome.OK, request.workNanos()));
+            finished.add(request.ending(end + (long) (position * waited / drained), Outcome.OK, request.workNanos()));
         }
         return finished;
     }

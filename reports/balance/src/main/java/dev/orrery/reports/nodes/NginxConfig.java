@@ -169,7 +169,8 @@ final class NginxConfig {
             } else if (word.startsWith("service=")) {
                 throw line.error("these servers come from DNS SRV records: list them with their addresses");
             } else if (!word.matches("down|backup|drain|resolve|\\w+=.+")) {
-                throw line.error("'" + word + "' is not a parameter of an nginx server. Is a ';' missing before it?");
+                throw line.error("'" + word
+                        + "' is not a parameter of an nginx server. Is a ';' missing at the end of this line?");
             }
         }
         String address = line.word(1);

@@ -67,6 +67,21 @@ final class CutShortLatencyTest {
         assertEquals(Verdict.PASS, verdict(pool(load, "6s", limit + "< " + Durations.format(truth * 105 / 100))));
     }
 
+    /** With seed 1, n2 still has a queue of ten seconds when n1 serves requests again. */
+    @ParameterizedTest
+    @CsvSource({"9s, INCONCLUSIVE", "12s, PASS"})
+    void idleServerDoesNotShortenAnotherServersQueue(String limit, Verdict expected) {
+        assertEquals(expected, verdict(run("""
+                name: pool
+                system: {name: load-balancer, nodes: 2, options: {timeout: 30s, connect-timeout: 100ms}}
+                duration: 30s
+                cpu: {cores: 2, service-time: 20ms}
+                workload: {name: requests, rate: 150/s, timeout: 30s}
+                faults: [{kill: n1, at: 5s, for: 10s}]
+                thresholds: {op-latency.p99: < LIMIT}
+                """.replace("LIMIT", limit))));
+    }
+
     @Test
     void queuedRequestsThatWillTimeOutAreNotAnswered() {
         assertEquals(Verdict.INCONCLUSIVE, verdict(pool("rate: 240/s, timeout: 1100ms", "6s", "answered: '>= 99%'")));
