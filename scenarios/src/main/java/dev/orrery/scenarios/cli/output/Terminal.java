@@ -69,10 +69,12 @@ public final class Terminal {
     }
 
     private static boolean is(String stream) {
+        if (TERMINALS != null) {
+            return List.of(TERMINALS.split(",", -1)).contains(stream);
+        }
+        Console console = System.console();
         // On Windows, picocli takes TERM=xterm for a terminal even if the output is redirected.
-        return TERMINALS == null
-                ? System.console() instanceof Console console && console.isTerminal() && Ansi.AUTO.enabled()
-                : List.of(TERMINALS.split(",", -1)).contains(stream);
+        return console != null && console.isTerminal() && Ansi.AUTO.enabled();
     }
 
     /** Returns the charset of {@code stdout} or {@code stderr}; ASCII if it is unknown. */
