@@ -6,10 +6,18 @@ class Editor {
     byId("editor").addEventListener("input", () => {
       const included = this.drafts.get(play.scenario)?.included ?? play.changes.map(({ line }) => line);
       this.drafts.set(play.scenario, { text: byId("editor").value, included });
+      addEventListener("beforeunload", Editor.askBeforeLeaving);
     });
-    addEventListener("beforeunload", event => {
-      if (this.drafts.size > 0) event.preventDefault();
-    });
+  }
+
+  /** @param {Event} event */
+  static askBeforeLeaving(event) {
+    event.preventDefault();
+  }
+
+  discard(scenario) {
+    this.drafts.delete(scenario);
+    if (this.drafts.size === 0) removeEventListener("beforeunload", Editor.askBeforeLeaving);
   }
 
   show(isEditing) {
@@ -25,7 +33,7 @@ class Editor {
     const { scenario } = this.play;
     const draft = this.drafts.get(scenario);
     const later = draft ? this.play.changes.filter(({ line }) => !draft.included.includes(line)) : [];
-    if (await this.play.load({ ...this.play.game(), scenario: byId("editor").value, changes: later, at: undefined })) this.drafts.delete(scenario);
+    if (await this.play.load({ ...this.play.game(), scenario: byId("editor").value, changes: later, at: undefined })) this.discard(scenario);
   }
 
   // Cancels the run of the text if there is one, and otherwise discards the text.
@@ -34,7 +42,7 @@ class Editor {
       this.play.engine.cancel();
       return;
     }
-    this.drafts.delete(this.play.scenario);
+    this.discard(this.play.scenario);
     this.show(false);
     this.play.report("");
   }
