@@ -35,7 +35,7 @@ enum WritingCommand {
             "pass/compare/duration=2s/0x0..0x1/report.html"),
     ASSESS("assess IN --seeds 1 --out ~/out", "pass.yaml", "pass/assess/0x0..0x0/report.html"),
     EXPORT("export IN --to elle-json --out ~/out/history.json", "runs/fail/0x7/history.edn", "history.json"),
-    PLAY("play IN --out ~/out", "pass.yaml", "index.html"),
+    PLAY("play IN --out ~/out", "paxos.yaml", "index.html"),
     PLAY_SITE("play --out ~/out", "", "index.html"),
     MAELSTROM(
             "maelstrom -w broadcast --bin IN --node-count 1 --time-limit 1 --seed 7 --out ~/out",
@@ -60,6 +60,11 @@ enum WritingCommand {
     /** Returns whether the command needs a separate class path, or a search path without a browser. */
     boolean needsProcess() {
         return this == PLAY || this == PLAY_SITE || this == VIEW;
+    }
+
+    /** Returns the exit code if the file cannot be written. A viewer then opens the existing report. */
+    int exitCodeIfUnwritable() {
+        return this == VIEW ? 0 : 2;
     }
 
     /** Returns whether the command writes its file only if that is missing. */

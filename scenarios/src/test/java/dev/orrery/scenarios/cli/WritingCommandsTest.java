@@ -129,7 +129,7 @@ final class WritingCommandsTest {
     private void assertRejected(WritingCommand command, Path input, String message) throws Exception {
         Map<Path, String> before = files();
         Outcome outcome = run(command, input);
-        assertEquals(2, outcome.exitCode(), outcome::toString);
+        assertEquals(command.exitCodeIfUnwritable(), outcome.exitCode(), outcome::toString);
         assertTrue(outcome.err().contains(message), outcome::toString);
         assertTrue(
                 outcome.err()
@@ -150,7 +150,9 @@ final class WritingCommandsTest {
         Map<Path, String> before = files();
         Outcome outcome = start(command, "{ (ulimit -f " + blocks + "; " + START + "); echo \"exit $?\"; } 2>&1 | cat")
                 .end();
-        assertTrue(outcome.out().matches("(?s).*error: cannot write .*exit 2\n"), outcome::toString);
+        assertTrue(
+                outcome.out().matches("(?s).*: cannot write .*exit " + command.exitCodeIfUnwritable() + "\n"),
+                outcome::toString);
         assertEquals(before, files());
     }
 

@@ -11,9 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -112,14 +110,25 @@ final class RealConfigurationTest {
                     .json();
             programs.start("nginx", "-p", directory + "/", "-c", "nodes");
             LocalPrograms.await("the proxy", () -> BalanceWithNginxTest.get(port, "/") != null);
-            Set<String> proxied = new TreeSet<>();
+            List<String> proxied = new ArrayList<>();
             for (String path : paths) {
                 if (BalanceWithNginxTest.get(port, path).startsWith("=")) {
                     proxied.add(path);
                 }
             }
-            assertEquals(proxied, new TreeSet<>(report.get("hotKeys").findValuesAsString("key")), locations);
+            assertEquals(
+                    withoutQueries(proxied),
+                    withoutQueries(report.get("hotKeys").findValuesAsString("key")),
+                    locations);
         }
+    }
+
+    /** A report has only the hash of a query, which selects no location. */
+    private static List<String> withoutQueries(List<String> keys) {
+        return keys.stream()
+                .map(key -> key.substring(0, key.indexOf('?')))
+                .sorted()
+                .toList();
     }
 
     private static String pick(RandomStream random, String... choices) {
