@@ -60,6 +60,7 @@
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/Runs.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/observe/ReportKeeper.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/play/WorkloadRun.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/play/PlayedRun.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/measure/MeasuredRun.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/judge/JudgedRun.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/advise/Advice.java</include>

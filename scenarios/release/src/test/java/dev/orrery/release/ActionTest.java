@@ -56,7 +56,8 @@ final class ActionTest {
         String comment = Files.readString(folder.resolve("comment"));
         assertTrue(comment.contains("reproduce") && comment.contains("Necessary faults"), comment);
         try (Stream<Path> cases = Files.list(Path.of(value("${{ steps.sweep.outputs.out }}"), "cases"))) {
-            assertEquals(1, cases.count());
+            assertEquals(
+                    1, cases.filter(file -> file.toString().endsWith(".yaml")).count());
         }
     }
 
