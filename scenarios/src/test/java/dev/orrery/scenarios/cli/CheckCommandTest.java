@@ -571,7 +571,16 @@ final class CheckCommandTest {
                 orrery("check", sessions.toString(), "--level", "snapshot-isolation")
                         .exitCode());
         assertEquals(
-                new Outcome(0, "w(0,1,0,0)\nr(0,1,1,1)\n", ""), orrery("export", file(LEGAL), "--to", "polysi-text"));
+                "w(0,1,0,0)\nr(0,1,1,1)\n",
+                orrery("export", file(LEGAL), "--to", "polysi-text").out());
+    }
+
+    @Test
+    void exportThatLosesTheTimesWarns() throws IOException {
+        Outcome outcome = orrery("export", file(LEGAL), "--to", "polysi-text");
+
+        assertEquals(0, outcome.exitCode());
+        assertTrue(outcome.err().startsWith("warning: polysi-text"), outcome.err());
     }
 
     @Test
