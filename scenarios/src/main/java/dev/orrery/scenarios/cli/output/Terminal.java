@@ -68,6 +68,7 @@ public final class Terminal {
         return isOutput() && !"dumb".equals(environment.get("TERM"));
     }
 
+    @SuppressWarnings("SystemConsoleNull") // Java 25 has no console if a stream is redirected.
     private static boolean is(String stream) {
         if (TERMINALS != null) {
             return List.of(TERMINALS.split(",", -1)).contains(stream);
