@@ -176,13 +176,13 @@ final class LongRunsTest {
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the quoting is for a POSIX shell")
     void repeatedCommandKeepsAnOptionInFront() {
         assertEquals("orrery balance --nodes 'a b'", Reproduction.repeating(List.of("balance", "--nodes", "a b")));
     }
 
     @Test
-    @DisabledOnOs(OS.WINDOWS)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the quoting is for a POSIX shell")
     void printedCommandKeepsAnUnusualPathAsAnOperand() {
         assertEquals("orrery run ./-x.yaml", Reproduction.anywhere(List.of("run", "-x.yaml")));
         assertEquals("orrery run $'a\\u001b\\'.yaml'", Reproduction.anywhere(List.of("run", "a\u001b'.yaml")));

@@ -62,7 +62,7 @@ final class Drain {
             return List.of();
         }
 
-        // Responses that overtook a queue, such as those of an idle server, do not shorten it.
+        // Responses that overtook a queue, such as an idle server's responses, do not shorten it.
         long drained = ahead >= MIN_RESPONSES ? ahead : responses;
         List<Request> finished = new ArrayList<>();
         double position = 0;
