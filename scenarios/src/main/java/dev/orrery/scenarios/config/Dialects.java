@@ -7,12 +7,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The settings that are not a key with a value, such as member lists and Sentinel directives. This class rewrites them as keys. */
 final class Dialects {
     /** The write rate per second at which Redis's {@code save} rules are evaluated. With the default rules, it gives the profile's interval. */
     private static final long WRITE_RATE = 10;
+
+    /** The other paths that may precede a PostgreSQL parameter that can prevent a pass. */
+    private static final Pattern POSTGRES_PATH = Pattern.compile(
+            "(^|postgresql\\.parameters_primary\\.)(?=(fsync|wal_writer_delay|synchronous_standby_names)$)");
 
     private final Product product;
     private final List<Setting> settings;
@@ -35,7 +40,10 @@ final class Dialects {
                 file.replicaSet();
                 file.mongoChart();
             }
-            case "postgres" -> file.localPatroniFile();
+            case "postgres" -> {
+                file.localPatroniFile();
+                file.postgresParameters();
+            }
             case "kafka" -> file.kafkaChart();
             case "redis" -> {
                 file.sentinel();
@@ -147,6 +155,14 @@ final class Dialects {
                                                 "ttl|loop_wait|retry_timeout|maximum_lag_on_failover|synchronous_mode(_strict)?"))
                 .forEach(each -> report.warn(each.place() + ": Patroni ignores " + each.name()
                         + " at the top level of its file; move it to bootstrap.dcs, or use patronictl edit-config"));
+    }
+
+    /** Gives the parameters in {@code postgresql.conf}, on a command line or for the primary's role their path in Patroni's file. */
+    private void postgresParameters() {
+        settings.replaceAll(each -> {
+            String name = POSTGRES_PATH.matcher(each.name()).replaceFirst("postgresql.parameters.");
+            return each.as(name, each.value());
+        });
     }
 
     /** Adds the brokers of a Helm chart to its controllers, which are also brokers by default. */

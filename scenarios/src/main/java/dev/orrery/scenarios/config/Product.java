@@ -142,7 +142,7 @@ final class Product {
                 && Stream.of(
                                 keys.stream().flatMap(key -> key.names().stream()),
                                 entries("not-simulated").stream()
-                                        .map(entry -> entry.key().text()),
+                                        .map(entry -> entry.key().text().replace("postgresql.parameters.", "")),
                                 Stream.of("sentinel", "server", "initial-cluster"))
                         .flatMap(each -> each)
                         .anyMatch(key -> plain.contains(plain(key)));

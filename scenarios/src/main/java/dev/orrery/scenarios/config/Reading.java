@@ -191,16 +191,18 @@ final class Reading {
         Optional<Setting> taken = product.key(setting).map(key -> settings.get(key.name()));
         for (Entry entry : product.voids()) {
             String name = entry.key().text();
-            Mapping rule = (Mapping) entry.value();
             if (taken.isPresent()
                     ? product.key(setting).orElseThrow().name().equals(name)
                     : product.sets(setting, name)) {
                 Setting actual = taken.orElseGet(() -> variables.resolve(setting, report));
-                YamlNode condition = rule.find("if");
-                if (actual.word().matches(Product.text(rule, "when"))
-                        && (condition == null || new Rule(product, values).holds(condition))) {
-                    report.voidResult(
-                            actual, taken.isPresent() ? name + "=" + actual.word() : name, Product.text(rule, "why"));
+                for (YamlNode each : entry.value() instanceof Sequence all ? all.items() : List.of(entry.value())) {
+                    Mapping rule = (Mapping) each;
+                    YamlNode condition = rule.find("if");
+                    if (actual.word().matches(Product.text(rule, "when"))
+                            && (condition == null || new Rule(product, values).holds(condition))) {
+                        String what = taken.isPresent() ? name + "=" + actual.word() : name;
+                        report.voidResult(actual, what, Product.text(rule, "why"));
+                    }
                 }
             }
         }

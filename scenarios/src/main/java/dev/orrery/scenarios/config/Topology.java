@@ -45,10 +45,11 @@ final class Topology {
     }
 
     private void sentinels() {
-        if (!counts.isEmpty()
+        Optional<Setting> servers = counts.stream().findFirst().or(() -> key("replicaCount|slaveCount"));
+        if (servers.isPresent()
                 && key("sentinel.*|quorum|down-after-milliseconds").isEmpty()) {
             report.voidResult(
-                    counts.get(0),
+                    servers.get(),
                     "Redis without Sentinel",
                     "the real cluster never fails over, but the simulated cluster does; add Sentinels, or add their file with --config");
         }

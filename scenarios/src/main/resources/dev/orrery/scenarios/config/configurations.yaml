@@ -11,7 +11,7 @@
 # warnings       Rules that yield a message: a problem, a semicolon and a fix. A table may also select by a comparison with <.
 # not-simulated  Settings that are only listed, unless they are also under `voids`, each with a pattern for the values that need no mention.
 # voids          Settings that the model cannot honour, so that no run can pass. `when` matches the value, `if` is a rule on other keys that must yield true,
-#                and `why` has the consequence, a semicolon and a fix.
+#                and `why` has the consequence, a semicolon and a fix. A setting may have a list of such entries.
 #
 # A product often applies a setting only for some values of another setting. Write such a rule as a table on that other setting.
 
@@ -38,8 +38,8 @@ etcd-3.5:
       if: [{50000 < election-timeout: {true: true}}, election-timeout < 5 * heartbeat-interval]
       why: "etcd starts only with an election-timeout from five heartbeat intervals to 50000; correct it"
     heartbeat-interval: {when: ".+", if: election-timeout < 5 * heartbeat-interval, why: "etcd does not start with an election-timeout below five heartbeat intervals; lower heartbeat-interval"}
-    unsafe-no-fsync: {when: "true", why: "a power loss can lose acknowledged writes; remove the setting"}
-    force-new-cluster: {when: "true", why: "a member that restarts forms a separate cluster; remove the setting"}
+    unsafe-no-fsync: {when: "true|t|1", why: "a power loss can lose acknowledged writes; remove the setting"}
+    force-new-cluster: {when: "true|t|1", why: "a member that restarts forms a separate cluster; remove the setting"}
     config-file: {when: ".+", why: "Orrery does not read that file; specify it with --config, and remove this line from a copy"}
 
 consul-1.20:
@@ -77,7 +77,7 @@ zookeeper-3.9:
     snapCount: {floor: 2}
   options:
     nodes: members
-    heartbeat: 0.5ms * tickTime
+    heartbeat: {syncLimit: {"*": 0.5ms * tickTime}}   # with syncLimit alone, the default tickTime replaces the profile's sample value
     election-timeout: 1ms * tickTime * syncLimit..1.1ms * tickTime * syncLimit
     snapshot-after: snapCount
   not-simulated: {initLimit: "10", forceSync: "true", peerType: participant, observers: "", group: "", weight: "1", leaderServes: "true", dynamicConfigFile: ""}
@@ -93,7 +93,8 @@ cassandra-4.1:
   variables: CASSANDRA_CFG_YAML_|CASSANDRA_
   keys:
     members: {also: [replicaCount, cluster_size]}
-    num_tokens: {max: 10000, also: [numTokens]}
+    num_tokens: {max: 1536, also: [numTokens]}
+    partitioner: {words: [org.apache.cassandra.dht.Murmur3Partitioner, org.apache.cassandra.dht.RandomPartitioner, Murmur3Partitioner, RandomPartitioner]}
     hinted_handoff_enabled: {words: [true, false]}
     auto_bootstrap: {words: [true, false]}
     max_hint_window: {duration: true, min: 0}
@@ -105,7 +106,7 @@ cassandra-4.1:
     advanced.timestamp-generator.class: {words: [ServerSideTimestampGenerator, AtomicTimestampGenerator, ThreadLocalTimestampGenerator]}
   options:
     nodes: members
-    vnodes: num_tokens
+    vnodes: [num_tokens, {partitioner: {"*": 1}}]   # only a complete cassandra.yaml has a partitioner, and 16 is only the sample's value
     hints: [{max_hint_window: {0: false}}, {max_hint_window_in_ms: {0: false}}, hinted_handoff_enabled]
     bootstrap: auto_bootstrap
     hint-window: [{max_hint_window: {0: [], "*": 1ns * max_hint_window}}, {max_hint_window_in_ms: {0: [], "*": 1ms * max_hint_window_in_ms}}]
@@ -126,14 +127,17 @@ cassandra-4.1:
     hinted_handoff_disabled_datacenters: ""
   voids:
     hinted_handoff_disabled_datacenters: {when: '(?!""$).+', why: "every simulated server gets hints; use hinted_handoff_enabled: false to test without them"}
+    commitlog_sync: {when: group, why: "real writes wait for commitlog_sync_group_window, but simulated writes do not; use batch, or test the real servers"}
     commitlog_sync_period:
-      when: "(?!(10s|10000ms)$).+"
-      if: [{commitlog_sync: {periodic: true, "*": false}}, true]
-      why: "a simulated server syncs every 10 s, so a power loss loses other writes; use 10s, or commitlog_sync: batch"
+      - when: "(?!(10s|10000ms)$).+"
+        if: [{commitlog_sync: {periodic: true, "*": false}}, true]
+        why: "a simulated server syncs every 10 s, so a power loss loses other writes; use 10s, or replace it with commitlog_sync: batch"
+      - {when: "0*[1-9].*", if: {commitlog_sync: {batch: true, group: true}}, why: "Cassandra starts with this setting only if commitlog_sync is periodic; remove it"}
     commitlog_sync_period_in_ms:
-      when: "(?!10000$).+"
-      if: [{commitlog_sync: {periodic: true, "*": false}}, true]
-      why: "a simulated server syncs every 10 s, so a power loss loses other writes; use 10000, or commitlog_sync: batch"
+      - when: "(?!(10000)$).+"
+        if: [{commitlog_sync: {periodic: true, "*": false}}, true]
+        why: "a simulated server syncs every 10 s, so a power loss loses other writes; use 10000, or replace it with commitlog_sync: batch"
+      - {when: "0*[1-9].*", if: {commitlog_sync: {batch: true, group: true}}, why: "Cassandra starts with this setting only if commitlog_sync is periodic; remove it"}
 
 postgres-patroni:
   names: patroni|spilo|postgres|postgresql|timescaledb
@@ -174,19 +178,26 @@ postgres-patroni:
     pause: "false"
     check_timeline: "false"
     standby_cluster.host: ""
+    standby_cluster.restore_command: ""
     watchdog.mode: automatic|false
     tags.nofailover: "false"
     tags.nosync: "false"
+    tags.sync_priority: "1"
+    tags.nostream: "false"
     tags.failover_priority: "1"
     postgresql.parameters.fsync: "true"
     postgresql.parameters.wal_writer_delay: 200|200ms
     postgresql.parameters.synchronous_standby_names: ""
+    postgresql.recovery_conf.recovery_min_apply_delay: "0"
   voids:
     pause: {when: "true", why: "a paused cluster never fails over; run patronictl resume"}
     failsafe_mode: {when: "true", why: "the real primary keeps serving while the lock service is down, but the simulated primary does not; test it on the real servers"}
     tags.nofailover: {when: "true", why: "this server is never promoted, but every simulated replica can be; remove the tag, or assess only the other servers"}
     tags.failover_priority: {when: "0|-[0-9]+", why: "this server is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
     tags.nosync: {when: "true", if: {synchronous_mode: {true: true, quorum: true}}, why: "this server is never a synchronous standby, but every simulated replica can be; remove the tag, or assess only the other servers"}
+    tags.sync_priority: {when: "0|-[0-9]+", if: {synchronous_mode: {true: true, quorum: true}}, why: "this server is never a synchronous standby, but every simulated replica can be; raise the priority, or assess only the other servers"}
+    tags.nostream: {when: "true", why: "this server replays only archived logs, but every simulated replica streams; remove the tag, or assess only the other servers"}
+    postgresql.recovery_conf.recovery_min_apply_delay: {when: "0*[1-9].*", why: "no simulated replica is delayed; assess only the other servers"}
     synchronous_node_count: {when: "(?!1$).+", if: {synchronous_mode: {true: true, quorum: true}}, why: "a simulated commit waits for only one standby; set it to 1, or test the real servers"}
     synchronous_commit: {when: remote_write, if: {synchronous_mode: {true: true, quorum: true}}, why: "a real standby acknowledges a commit before it syncs, but a simulated standby syncs first; set synchronous_commit to on"}
     postgresql.parameters.synchronous_standby_names:
@@ -194,11 +205,12 @@ postgres-patroni:
       if: [{synchronous_mode: {true: false, quorum: false}}, true]
       why: "real commits wait for these standbys, but simulated commits do not; use synchronous_mode instead"
     standby_cluster.host: {when: '(?!""$).+', why: "a standby cluster accepts no writes; specify the files of the primary cluster"}
+    standby_cluster.restore_command: {when: '(?!""$).+', why: "a standby cluster accepts no writes; specify the files of the primary cluster"}
     postgresql.parameters.wal_writer_delay:
       when: "(?!(200|200ms)$).+"
       if: {synchronous_commit: {false: true}}
       why: "a power loss can lose three times this delay, but the simulation assumes 200ms; use 200ms, or set synchronous_commit to on"
-    postgresql.parameters.fsync: {when: "false", why: "a power loss can corrupt the database; set fsync to on"}
+    postgresql.parameters.fsync: {when: "false|0", why: "a power loss can corrupt the database; set fsync to on"}
 
 redis-sentinel:
   names: redis|sentinel|valkey
@@ -229,7 +241,6 @@ redis-sentinel:
     save-every: {appendonly: {false: 1ns * save, true: {appendfsync: {everysec: 1s, false: 30s}}}}
   warnings:
     - sentinels < quorum: {true: "there are fewer Sentinels than the quorum, so they never fail over; add Sentinels, or lower the quorum"}
-    - 0 < slaveCount: {true: {sentinel.enabled: {true: "with Sentinel, slaveCount includes the primary in some versions of the chart; count your pods, and set system.nodes and system.options.monitors if they differ"}}}
   not-simulated:
     failover-timeout: "180000"
     failoverTimeout: "180000"
@@ -242,11 +253,12 @@ redis-sentinel:
     include: ""
   voids:
     sentinel.enabled: {when: "false", why: "without Sentinel the real cluster never fails over, but the simulated cluster does; enable Sentinel"}
+    slaveCount: {when: ".+", if: sentinel.enabled, why: "it includes the primary in some versions of the chart; in a copy, replace it with replicaCount and the number of pods"}
     no-appendfsync-on-rewrite: {when: "true", if: appendonly, why: "during a rewrite or a snapshot, a power loss can lose 30 s of writes; set it to no"}
     cluster-enabled: {when: "true", why: "Redis Cluster fails over without Sentinel, by other rules; test it on the real servers"}
     include: {when: ".+", why: "Orrery does not read that file; specify it with --config, and remove this line from a copy"}
-    replica-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
-    slave-priority: {when: "0", why: "this replica is never promoted, but every simulated replica can be; raise the priority, or assess only the other servers"}
+    replica-priority: {when: "(?!100$).+", why: "Sentinel prefers a lower priority to newer data and never promotes priority 0, but simulated replicas are equal; use 100, or test the real servers"}
+    slave-priority: {when: "(?!100$).+", why: "Sentinel prefers a lower priority to newer data and never promotes priority 0, but simulated replicas are equal; use 100, or test the real servers"}
 
 mongodb-7:
   names: mongo|mongod|mongodb
@@ -255,18 +267,17 @@ mongodb-7:
   keys:
     members: {also: [replicaCount, replicas]}
     electionTimeoutMillis: {}
-    w: {words: [majority, 2, 1, 0], also: [defaultWriteConcern.w, writeConcern.w]}
+    w: {default: majority, words: [majority, 2, 1, 0], also: [defaultWriteConcern.w, writeConcern.w]}
     j: {words: [true, false], also: [defaultWriteConcern.j, writeConcern.j]}
     writeConcernMajorityJournalDefault: {default: true, words: [true, false]}
   options:
     nodes: members
     confirm: {w: {majority: majority, 2: one, "*": alone}}
-    durable: [j, {w: {majority: writeConcernMajorityJournalDefault, "*": false}}, writeConcernMajorityJournalDefault]
+    durable: [{j: {true: true}}, {w: {majority: writeConcernMajorityJournalDefault, "*": false}}]   # j: false does not weaken a majority
     save-every:   # storage.journal.commitIntervalMs, for writes that do not wait for the journal
-      - {j: {false: 100ms, true: 0s}}
-      - {w: {majority: [], "*": 100ms}}
-      - {writeConcernMajorityJournalDefault: {false: 100ms}}
-    heartbeat: 0.2ms * electionTimeoutMillis   # as in the defaults; a simulated replica needs four heartbeats within the timeout
+      - {j: {true: 0s}}
+      - {w: {majority: {writeConcernMajorityJournalDefault: {false: 100ms}}, "*": 100ms}}
+    heartbeat: {electionTimeoutMillis < 10000: {true: 0.2ms * electionTimeoutMillis, false: 2s}}   # a simulated replica needs four heartbeats within the timeout
     failover-after: 1ms * electionTimeoutMillis..1.15ms * electionTimeoutMillis
     renew-timeout: 1ms * electionTimeoutMillis
   not-simulated:
@@ -280,7 +291,8 @@ mongodb-7:
     catchUpTimeoutMillis: "-1"
     chainingAllowed: "true"
     storage.journal.commitIntervalMs: "100"
-    getLastErrorDefaults.w: "1"   # MongoDB ignores it since version 5
+    getLastErrorDefaults.w: "1"
+    getLastErrorDefaults.wtimeout: "0"
   voids:
     members.arbiterOnly: {when: "true", why: "an arbiter holds no data, but every simulated member does, and with an arbiter the default write concern is usually 1; replace the arbiter with a secondary"}
     members.priority: {when: "0", why: "a member with priority 0 is never elected, but every simulated member can be; raise the priority, or test the real servers"}
@@ -290,9 +302,13 @@ mongodb-7:
     readPreference: {when: "(?!primary$).+", why: "real reads can be stale, but simulated reads go to the primary; use primary"}
     storage.journal.commitIntervalMs:
       when: "(?!100$).+"
-      if: [{j: {true: false, false: true}}, {w: {majority: false, "*": true}}]
+      if: [{j: {true: false}}, {w: {majority: {writeConcernMajorityJournalDefault: {false: true}}, "*": true}}]
       why: "a power loss loses the writes of this interval, but the simulation assumes 100 ms; use 100, or j: true"
-    w: {when: "0", why: "the simulation uses w: 1, which loses fewer writes than w: 0; use w: majority"}
+    w:
+      - {when: "0", why: "the simulation uses w: 1, which loses fewer writes than w: 0; use w: majority"}
+      - {when: "2", if: members < 2, why: "with one member, MongoDB returns an error for every write; add members, or use w: majority"}
+    getLastErrorDefaults.w: {when: "(?!1$).+", why: "MongoDB rejects this replica set configuration; use setDefaultRWConcern instead"}
+    getLastErrorDefaults.wtimeout: {when: "(?!0$).+", why: "MongoDB rejects this replica set configuration; use setDefaultRWConcern instead"}
 
 kafka-3.9:
   names: kafka
@@ -303,24 +319,25 @@ kafka-3.9:
     broker.session.timeout.ms: {default: 9000, min: 2000}   # a simulated replica needs four heartbeats within the timeout
     broker.heartbeat.interval.ms: {default: 2000}
     min.insync.replicas: {max: 100}
-    replica.lag.time.max.ms: {}
+    replica.lag.time.max.ms: {min: 500}   # Kafka requires at least replica.fetch.wait.max.ms
     unclean.leader.election.enable: {words: [true, false]}
     acks: {default: all, words: [all, -1, 1, 0], also: [request.required.acks, properties.acks]}
     controlled.shutdown.enable: {words: [true, false]}
     default.replication.factor: {max: 100, also: [defaultReplicationFactor]}
-    log.flush.interval.messages: {min: 0, means: {9223372036854775807: 0}, also: [logFlushIntervalMessages]}
+    log.flush.interval.messages: {means: {9223372036854775807: 0}, also: [logFlushIntervalMessages]}
   options:
     nodes: [{members < default.replication.factor: {true: members}}, default.replication.factor]   # without the factor, Topology uses Kafka's default
     durable: {log.flush.interval.messages: {1: true, "*": false}}
     failover-after: 1ms * broker.session.timeout.ms
     renew-every: 1ms * broker.heartbeat.interval.ms
+    renew-timeout:   # leaves room for the heartbeat interval, which the model would otherwise shorten as Patroni does
+      broker.session.timeout.ms < 3 * broker.heartbeat.interval.ms:
+        true: {broker.heartbeat.interval.ms < broker.session.timeout.ms: {true: 0.5ms * broker.session.timeout.ms - 0.5ms * broker.heartbeat.interval.ms}}
     min-replicas: {acks: {0: [], 1: [], "*": min.insync.replicas - 1}}   # the model lowers it to the number of replicas
     max-lag: 1ms * replica.lag.time.max.ms
     confirm: {acks: {0: alone, 1: alone, "*": in-sync}}
     promote: {unclean.leader.election.enable: {true: any, false: latest}}
     hand-over: {controlled.shutdown.enable: {true: stop, false: never}}
-  warnings:
-    - 1 < log.flush.interval.messages: {true: "only a flush after every message is simulated, so a real broker may lose fewer writes; set log.flush.interval.messages=1 to lose none"}
   not-simulated:
     process.roles: broker|controller
     controller.quorum.voters: ""
@@ -333,3 +350,4 @@ kafka-3.9:
     default.replication.factor: {when: ".+", if: members < default.replication.factor, why: "there are fewer brokers, so Kafka cannot create such a topic; add brokers, or lower the factor"}
     zookeeper.connect: {when: '(?!""$).+', why: "with ZooKeeper, a failover waits for zookeeper.session.timeout.ms, but the model is KRaft; use KRaft, or test the real servers"}
     acks: {when: "0", why: "the simulation uses acks=1, which loses fewer writes than acks=0; use acks=all"}
+    log.flush.interval.messages: {when: ".+", if: 1 < log.flush.interval.messages, why: "a simulated broker flushes after every message or only in the background; set it to 1, or remove it"}

@@ -207,7 +207,7 @@ final class FormatsTest {
     void tabsAndCarriageReturnsAreRead() {
         Source file = Source.of("a", "syncLimit\t= 2\r\n".getBytes(StandardCharsets.UTF_8));
         assertEquals(
-                List.of("system.options.election-timeout=6s..6.6s"),
+                List.of("system.options.heartbeat=1.5s", "system.options.election-timeout=6s..6.6s"),
                 ProductConfiguration.read(ZOOKEEPER, List.of(file)).values());
     }
 

@@ -20,7 +20,7 @@ final class RulesTest {
             etcd-3.5         | initial-cluster: a=http://a,a=http://a2,b=http://b | nodes=2
             consul-1.20      | {"server":true,"bootstrap_expect":3}             | nodes=3
             consul-1.20      | raft_multiplier = 1                              | heartbeat=100ms election-timeout=1s..3s lease=500ms
-            zookeeper-3.9    | syncLimit=2                                      | election-timeout=6s..6.6s
+            zookeeper-3.9    | syncLimit=2                                      | heartbeat=1.5s election-timeout=6s..6.6s
             zookeeper-3.9    | server.1=a:1:2~server.2=b:1:2~server.3=c:1:2~server.4=d:1:2~server.5=e:1:2 | nodes=5
             zookeeper-3.9    | server.1=a:1:2~server.2=b:1:2~server.3=c:1:2:observer | nodes=2
             zookeeper-3.9    | ZOO_SERVERS="server.1=a:1:2;2181 server.2=b:1:2;2181" | nodes=2
@@ -55,7 +55,7 @@ final class RulesTest {
             mongodb-7        | {"defaultWriteConcern": {"w": 1, "j": true}}     | confirm=alone durable=true save-every=0s
             mongodb-7        | URI=mongodb://a/db?w=1&journal=true              | confirm=alone durable=true save-every=0s
             mongodb-7        | URI=mongodb://a/db?journal=true                  | durable=true save-every=0s
-            mongodb-7        | URI=mongodb://a/db?w=majority&journal=false      | confirm=majority durable=false save-every=100ms
+            mongodb-7        | URI=mongodb://a/db?w=majority&journal=false      | confirm=majority durable=true
             mongodb-7        | db.adminCommand({defaultWriteConcern: {j: true, w: 2}}) | confirm=one durable=true save-every=0s
             mongodb-7        | w: 1~writeConcernMajorityJournalDefault: true    | confirm=alone durable=false save-every=100ms
             mongodb-7        | writeConcernMajorityJournalDefault: false        | durable=false save-every=100ms
@@ -64,7 +64,7 @@ final class RulesTest {
             mongodb-7        | electionTimeoutMillis: 5000                      | heartbeat=1s failover-after=5s..5.75s renew-timeout=5s
             zookeeper-3.9    | ZOO_SERVERS=server.1=a:1:2;2181 server.2=b:1:2;2181 server.3=c:1:2;2181 | nodes=3
             zookeeper-3.9    | ZOOKEEPER_SERVERS=a:1:2;b:1:2;c:1:2              | nodes=3
-            zookeeper-3.9    | ZOO_CFG_EXTRA="maxClientCnxns=9 syncLimit=2"     | election-timeout=6s..6.6s
+            zookeeper-3.9    | ZOO_CFG_EXTRA="maxClientCnxns=9 syncLimit=2"     | heartbeat=1.5s election-timeout=6s..6.6s
             etcd-3.5         | ETCD_INITIAL_CLUSTER=a=http://a,b=http://b etcd --snapshot-count 9 | nodes=2 snapshot-after=9
             redis-sentinel   | REDIS_EXTRA_FLAGS=--min-replicas-to-write 1      | min-replicas=1
             redis-sentinel   | replica: {replicaCount: 2}~sentinel: {enabled: true} | nodes=2 monitors=2
@@ -92,6 +92,14 @@ final class RulesTest {
             kafka-3.9        | request.required.acks=1                          | confirm=alone
             kafka-3.9        | broker.heartbeat.interval.ms=1000                | renew-every=1s nodes=1
             kafka-3.9        | min.insync.replicas=2~replica.lag.time.max.ms=10000 | min-replicas=1 max-lag=10s nodes=1
+            kafka-3.9        | broker.heartbeat.interval.ms=8000                | renew-every=8s renew-timeout=500ms nodes=1
+            kafka-3.9        | broker.session.timeout.ms=4000                   | failover-after=4s renew-timeout=1s nodes=1
+            kafka-3.9        | log.flush.interval.messages=9223372036854775807  | durable=false nodes=1
+            cassandra-4.1    | partitioner: org.apache.cassandra.dht.Murmur3Partitioner | vnodes=1
+            cassandra-4.1    | partitioner: Murmur3Partitioner~num_tokens: 16   | vnodes=16
+            mongodb-7        | electionTimeoutMillis: 30000                     | heartbeat=2s failover-after=30s..34.5s renew-timeout=30s
+            mongodb-7        | w: 1~j: false                                    | confirm=alone durable=false save-every=100ms
+            mongodb-7        | w: majority~writeConcernMajorityJournalDefault: false | confirm=majority durable=false save-every=100ms
             """)
     void settingsBecomeOptions(String product, String lines, String options) {
         assertEquals(options, values(product, lines.replace('~', '\n')));
@@ -109,8 +117,6 @@ final class RulesTest {
             postgres-patroni | scope: c~ttl: 60                | a:2: Patroni ignores ttl at the top level
             redis-sentinel   | save 60                         | a:1: save is ignored, because
             redis-sentinel   | services:~cache:~image: redis   | a:1: services is empty, so the servers are not counted
-            redis-sentinel   | cluster: {slaveCount: 2}~sentinel: {enabled: true} | a:1: with Sentinel, slaveCount includes the primary in some versions
-            kafka-3.9        | log.flush.interval.messages=10  | a:1: only a flush after every message is simulated
             """)
     void questionableSettingIsReportedWithItsLine(String product, String lines, String start) {
         String warnings = warnings(product, lines.replace('~', '\n'));
@@ -158,7 +164,7 @@ final class RulesTest {
             etcd-3.5         | election-timout: 5000                                      | election-timeout
             consul-1.20      | raft_multiplier = 0                                        | raft_multiplier
             cassandra-4.1    | commitlog_sync_period: 60s                                 | commitlog_sync_period
-            cassandra-4.1    | commitlog_sync_period: 60s~commitlog_sync: batch           | ``
+            cassandra-4.1    | commitlog_sync_period: 60s~commitlog_sync: batch           | commitlog_sync_period
             cassandra-4.1    | commitlog_sync_period: 10000ms                             | ``
             cassandra-4.1    | hinted_handoff_disabled_datacenters: [dc1]                 | hinted_handoff_disabled_datacenters
             postgres-patroni | postgresql: {parameters: {wal_writer_delay: 10s, synchronous_commit: off}} | postgresql.parameters.wal_writer_delay
@@ -191,6 +197,46 @@ final class RulesTest {
             kafka-3.9        | process.roles=broker,controller~controller.quorum.voters=1@a,2@b,3@c | a broker that is also a controller
             kafka-3.9        | process.roles=broker~controller.quorum.voters=1@a,2@b,3@c            | ``
             kafka-3.9        | process.roles=broker~controller.quorum.voters=1@a          | ``
+            kafka-3.9        | log.flush.interval.messages=10                             | log.flush.interval.messages=10
+            kafka-3.9        | log.flush.interval.messages=0                              | log.flush.interval.messages
+            kafka-3.9        | log.flush.interval.messages=1                              | ``
+            kafka-3.9        | log.flush.interval.messages=9223372036854775807            | ``
+            kafka-3.9        | replica.lag.time.max.ms=499                                | replica.lag.time.max.ms
+            etcd-3.5         | ETCD_UNSAFE_NO_FSYNC=1                                     | unsafe-no-fsync
+            etcd-3.5         | etcd --force-new-cluster=1                                 | force-new-cluster
+            cassandra-4.1    | commitlog_sync: batch                                      | ``
+            cassandra-4.1    | commitlog_sync: batch~commitlog_sync_period: 0ms           | ``
+            cassandra-4.1    | commitlog_sync: batch~commitlog_sync_period_in_ms: 10000   | commitlog_sync_period_in_ms
+            cassandra-4.1    | commitlog_sync: periodic~commitlog_sync_period: 10000ms    | ``
+            cassandra-4.1    | commitlog_sync: group                                      | commitlog_sync=group
+            cassandra-4.1    | num_tokens: 1537                                           | num_tokens
+            cassandra-4.1    | partitioner: org.apache.cassandra.dht.ByteOrderedPartitioner | partitioner
+            postgres-patroni | fsync = off                                                | postgresql.parameters.fsync
+            postgres-patroni | services: {a: {image: postgres, scale: 2, command: postgres -c fsync=off}} | postgresql.parameters.fsync
+            postgres-patroni | kind: ConfigMap~data: {postgresql.conf: fsync = off}       | postgresql.parameters.fsync
+            postgres-patroni | postgres -c fsync=0                                        | postgresql.parameters.fsync
+            postgres-patroni | fsync = on~synchronous_standby_names = ''                  | ``
+            postgres-patroni | synchronous_standby_names = 'b'                            | postgresql.parameters.synchronous_standby_names
+            postgres-patroni | synchronous_commit = off~wal_writer_delay = 10s            | postgresql.parameters.wal_writer_delay
+            postgres-patroni | postgresql: {parameters_primary: {fsync: off}}             | postgresql.parameters.fsync
+            postgres-patroni | standby_cluster: {restore_command: fetch}                  | standby_cluster.restore_command
+            postgres-patroni | synchronous_mode: on~tags: {sync_priority: 0}              | tags.sync_priority
+            postgres-patroni | tags: {nostream: true}                                     | tags.nostream
+            postgres-patroni | postgresql: {recovery_conf: {recovery_min_apply_delay: 1h}} | postgresql.recovery_conf.recovery_min_apply_delay
+            redis-sentinel   | cluster: {slaveCount: 2}~sentinel: {enabled: true}         | slaveCount=2
+            redis-sentinel   | replica: {replicaCount: 3}                                 | Redis without Sentinel
+            redis-sentinel   | replica: {replicaCount: 3}~sentinel: {enabled: true}       | ``
+            redis-sentinel   | replica-priority 10                                        | replica-priority
+            redis-sentinel   | replica-priority 100                                       | ``
+            redis-sentinel   | sentinel monitor a h 1 2~sentinel monitor b h 2 2          | primaries
+            mongodb-7        | writeConcernMajorityJournalDefault: false~storage: {journal: {commitIntervalMs: 500}} | storage.journal.commitIntervalMs
+            mongodb-7        | w: 0                                                       | w=0
+            mongodb-7        | w: 2~replicaCount: 1                                       | w=2
+            mongodb-7        | w: 2~replicaCount: 3                                       | ``
+            mongodb-7        | settings: {getLastErrorDefaults: {w: majority}}            | getLastErrorDefaults.w
+            mongodb-7        | settings: {getLastErrorDefaults: {w: 1, wtimeout: 5000}}   | getLastErrorDefaults.wtimeout
+            mongodb-7        | {"settings": {"getLastErrorDefaults": {"w": 1, "wtimeout": 0}}} | ``
+            mongodb-7        | {"settings": {"getLastErrorDefaults": {"w": {"$numberInt": "1"}}}} | ``
             """)
     void onlyDecisiveSettingsVoidTheResult(String product, String lines, String voids) {
         assertEquals(
