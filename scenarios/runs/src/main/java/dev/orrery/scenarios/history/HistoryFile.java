@@ -65,7 +65,8 @@ public record HistoryFile(HistoryFormat format, History history) {
     public static Optional<HistoryFile> read(HistoryText text, Optional<HistoryFormat> format)
             throws UnreadableHistoryException {
         Optional<HistoryFormat> known = format.isPresent() ? format : HistoryFormat.of(text.text());
-        for (HistoryText.File file : format.isPresent() ? List.<HistoryText.File>of() : text.files()) {
+        boolean mayDiffer = format.isEmpty() && text.files().size() > 1;
+        for (HistoryText.File file : mayDiffer ? text.files() : List.<HistoryText.File>of()) {
             Optional<HistoryFormat> own = HistoryFormat.of(text.text().substring(file.begin()));
             if (!own.equals(known)) {
                 throw text.error(

@@ -48,7 +48,6 @@ final class EventFields {
     private final Map<FieldRole, List<String>> chosen = new EnumMap<>(FieldRole.class);
 
     private boolean hasOtherTypes;
-    private boolean hasInvocations;
     private RecordedEvent latest = new RecordedEvent(0);
 
     private EventFields(HistoryText text, List<RecordedEvent> events) {
@@ -96,7 +95,7 @@ final class EventFields {
     }
 
     private void choose() throws UnreadableHistoryException {
-        if (!choose(FieldRole.TYPE, value -> type(value) != null) || !hasInvocations()) {
+        if (!chooseType()) {
             boolean isWhole = choose(FieldRole.START, EventTimes::isTime) && choose(FieldRole.END, EventTimes::isTime);
 
             if (!isWhole) {
@@ -150,8 +149,8 @@ final class EventFields {
         List<String> fields = new ArrayList<>();
         for (String name : role.among(names)) {
             // Answers may all be null, if nothing was found.
-            boolean isUsual = (name.equals(role.field()) && role != FieldRole.TYPE) || role == FieldRole.OUTPUT;
-            if (!isTaken(name) && (isUsual || hasMeaning(name, fits, role == FieldRole.TYPE))) {
+            boolean isUsual = name.equals(role.field()) || role == FieldRole.OUTPUT;
+            if (!isTaken(name) && (isUsual || hasMeaning(name, fits))) {
                 fields.add(name);
             }
         }
@@ -163,32 +162,39 @@ final class EventFields {
         return true;
     }
 
-    /** Returns whether some values of a field fit, and also all others if they must. A value that does not is reported later. */
-    private boolean hasMeaning(String name, Predicate<Object> fits, boolean mustAll) {
-        boolean anyFits = false;
-        for (RecordedEvent event : events) {
-            Object value = event.get(name);
-            boolean isFit = value != null && fits.test(value);
-            if (value != null && !isFit && mustAll) {
-                return false;
-            }
-            anyFits |= isFit;
-        }
-        return anyFits;
+    /** Returns whether some value of a field fits. A value that does not is reported later. */
+    private boolean hasMeaning(String name, Predicate<Object> fits) {
+        return events.stream().map(event -> event.get(name)).anyMatch(value -> value != null && fits.test(value));
     }
 
     private boolean isTaken(String name) {
         return chosen.values().stream().anyMatch(fields -> fields.contains(name));
     }
 
-    private boolean hasInvocations() {
-        for (RecordedEvent event : events) {
-            Object value = get(event, FieldRole.TYPE);
-            Keyword type = value == null ? null : type(value);
-            hasInvocations |= INVOKE.equals(type);
-            hasOtherTypes |= type != null && !type.name().equals(event.word(field(FieldRole.TYPE)));
+    /** Chooses the first field whose values are all types, and returns whether it has invocations. */
+    private boolean chooseType() {
+        for (String name : FieldRole.TYPE.among(names)) {
+            Map<Object, Keyword> types = typesIn(name);
+            if (!types.isEmpty()) {
+                chosen.put(FieldRole.TYPE, List.of(name));
+                hasOtherTypes = types.entrySet().stream()
+                        .anyMatch(type -> !type.getValue().name().equals(RecordedEvent.wordOf(type.getKey())));
+                return types.containsValue(INVOKE);
+            }
         }
-        return hasInvocations;
+        return false;
+    }
+
+    /** Returns the type for each value of a field; empty if some value is not a type. */
+    private Map<Object, Keyword> typesIn(String name) {
+        Map<Object, Keyword> types = new LinkedHashMap<>();
+        for (RecordedEvent event : events) {
+            Object value = event.get(name);
+            if (value != null && types.computeIfAbsent(value, EventFields::type) == null) {
+                return Map.of();
+            }
+        }
+        return types;
     }
 
     private String field(FieldRole role) {

@@ -147,10 +147,9 @@ public final class HistoryAssembler {
 
     /** Returns whether these are transactions without invocations, as Elle accepts them. */
     private boolean hasCompletionsOnly(List<RecordedEvent> events) {
-        List<RecordedEvent> ofClients =
-                events.stream().filter(event -> !processes.isOfNemesis(event)).toList();
-        return !ofClients.isEmpty()
-                && ofClients.stream()
+        return !events.stream().allMatch(processes::isOfNemesis)
+                && events.stream()
+                        .filter(event -> !processes.isOfNemesis(event))
                         .allMatch(event -> !"invoke".equals(event.word("type"))
                                 && TransactionFormat.isTransaction(event.get("value")));
     }

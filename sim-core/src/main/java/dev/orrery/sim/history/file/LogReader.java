@@ -59,7 +59,8 @@ public final class LogReader {
      * @param line the line without its line break
      */
     public static boolean isEvent(String line) {
-        return EVENT.matcher(line).matches();
+        // The pattern is slow to reject a line.
+        return (line.contains(" :") || line.contains("\t:")) && EVENT.matcher(line).matches();
     }
 
     /**

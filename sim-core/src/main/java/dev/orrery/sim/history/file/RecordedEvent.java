@@ -162,7 +162,10 @@ public final class RecordedEvent {
     /** Returns a keyword, without its namespace, or a string; null if the field is neither. */
     @Nullable
     String word(String name) {
-        Object value = get(name);
+        return wordOf(get(name));
+    }
+
+    static @Nullable String wordOf(@Nullable Object value) {
         if (value instanceof Keyword keyword) {
             return keyword.name().substring(keyword.name().lastIndexOf('/') + 1);
         }
