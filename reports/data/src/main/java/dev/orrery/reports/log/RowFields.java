@@ -26,6 +26,9 @@ final class RowFields {
             "referer",
             "user-agent");
 
+    /** An IPv4 address without a port, or no address. */
+    private static final Pattern WITHOUT_PORT = Pattern.compile("[-\\d.]*");
+
     private static final Pattern HAPROXY_ESCAPE = Pattern.compile("#([0-9A-F]{2})");
 
     /** A request line, with the label that it gets if the log has no labels. */
@@ -213,7 +216,9 @@ final class RowFields {
 
     /** Returns whether every server of nginx was excluded or full. */
     private boolean hadNoLiveServer() {
-        return hasAddresses && !lastServer().matches(".*:.*|[-\\d.]*");
+        return hasAddresses
+                && lastServer().indexOf(':') < 0
+                && !WITHOUT_PORT.matcher(lastServer()).matches();
     }
 
     /** Returns a predicate for what the proxy did with the request, if no server can be blamed for it; otherwise null. */
