@@ -127,6 +127,8 @@ cassandra-4.1:
     hinted_handoff_disabled_datacenters: ""
   voids:
     hinted_handoff_disabled_datacenters: {when: '(?!""$).+', why: "every simulated server gets hints; use hinted_handoff_enabled: false to test without them"}
+    read_request_timeout: {when: "(?!(5s|5000ms)$).+", why: "simulated reads have the timeout of writes; use 5s, or test the real servers"}
+    read_request_timeout_in_ms: {when: "(?!5000$).+", why: "simulated reads have the timeout of writes; use 5000, or test the real servers"}
     commitlog_sync: {when: group, why: "real writes wait for commitlog_sync_group_window, but simulated writes do not; use batch, or test the real servers"}
     commitlog_sync_period:
       - when: "(?!(10s|10000ms)$).+"
@@ -295,7 +297,7 @@ mongodb-7:
     getLastErrorDefaults.wtimeout: "0"
   voids:
     members.arbiterOnly: {when: "true", why: "an arbiter holds no data, but every simulated member does, and with an arbiter the default write concern is usually 1; replace the arbiter with a secondary"}
-    members.priority: {when: "0", why: "a member with priority 0 is never elected, but every simulated member can be; raise the priority, or test the real servers"}
+    members.priority: {when: '(?!1(\.0)?$).+', why: "priority 0 prevents an election, and a higher priority deposes the primary, but simulated members are equal; use 1, or test the real servers"}
     members.votes: {when: "0", why: "a member without a vote does not count towards a majority; assess only the voting members"}
     members.secondaryDelaySecs: {when: "(?!0$).+", why: "no simulated member is delayed; assess only the other members"}
     members.slaveDelay: {when: "(?!0$).+", why: "no simulated member is delayed; assess only the other members"}

@@ -143,7 +143,10 @@ final class RulesTest {
             postgres-patroni | pause: true                                                | pause
             mongodb-7        | {members: [{host: a}, {host: b, arbiterOnly: true}]}       | members.arbiterOnly
             mongodb-7        | {members: [{host: a}, {host: b, priority: 0}]}             | members.priority
-            mongodb-7        | {members: [{host: a}, {host: b, priority: 0.5}]}           | ``
+            mongodb-7        | {members: [{host: a}, {host: b, priority: 0.5}]}           | members.priority
+            mongodb-7        | {members: [{host: a}, {host: b, priority: 1}]}             | ``
+            cassandra-4.1    | read_request_timeout: 200ms                                | read_request_timeout
+            cassandra-4.1    | read_request_timeout: 5000ms                               | ``
             mongodb-7        | c = rs.conf();~c.members[2].votes = 0;                     | members.votes
             mongodb-7        | c = rs.conf();~c.members[2].votes = 1;                     | ``
             mongodb-7        | rs.add({host: "c", priority: 0})                           | members.priority
