@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.assess.Assessment;
 import dev.orrery.scenarios.assess.AssessmentPlan;
 import dev.orrery.scenarios.assess.AssessmentReport;
 import dev.orrery.scenarios.assess.Assessor;
+import dev.orrery.scenarios.assess.FailureMode;
 import dev.orrery.scenarios.assess.Finding;
 import dev.orrery.scenarios.cli.options.JobsOption;
 import dev.orrery.scenarios.cli.options.OpenOption;
@@ -20,6 +20,7 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
@@ -27,8 +28,11 @@ import dev.orrery.scenarios.source.ScenarioText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -144,18 +148,24 @@ final class AssessCommand extends Subcommand {
 
     private void report(ScenarioArgument argument, Assessment assessment, CommandOutput output) throws FolderException {
         List<String> words = new ArrayList<>(List.of("assess", cluster));
-        argument.options().stream().map(Secrets::withoutPasswords).forEach(words::add);
+        // A saved copy does not name the cluster's product, so assessing the copy would give other results.
+        argument.options().stream().map(Overrides::shown).forEach(words::add);
         words.addAll(real ? List.of("--real") : List.of());
         words.addAll(List.of("--seeds", seeds().toString()));
         List<String> notes = new ArrayList<>(override.configuration().notes());
         notes.addAll(override.configuration().allWarnings());
+        Map<FailureMode, String> commands = new HashMap<>();
+        for (Finding breach : assessment.breaches()) {
+            commands.put(breach.mode(), reproduction(breach));
+        }
+        Function<Finding, String> reproduction = breach -> Objects.requireNonNull(commands.get(breach.mode()));
         AssessmentReport report = new AssessmentReport(
-                assessment, argument.subject().scenario(), Reproduction.anywhere(words), this::reproduction, notes);
+                assessment, argument.subject().scenario(), Reproduction.anywhere(words), reproduction, notes);
         // The results come first, in case the files cannot be written.
         if (json) {
             output.printDocument(report.json());
         } else {
-            AssessmentSummary summary = new AssessmentSummary(assessment, this::reproduction, output.symbols());
+            AssessmentSummary summary = new AssessmentSummary(assessment, reproduction, output.symbols());
             if (!output.quiet()) {
                 output.printWrapped(summary.lines(output.verbose()));
             }
@@ -176,13 +186,11 @@ final class AssessCommand extends Subcommand {
         open.show(page);
     }
 
-    private String reproduction(Finding breach) {
-        List<String> options = ScenarioArgument.options(
-                Objects.requireNonNull(breach.mode().subject()).overrides());
-        return new Reproduction(
-                        cluster,
-                        breach.failures().get(0).seed(),
-                        options.stream().map(Secrets::withoutPasswords).toList())
+    private String reproduction(Finding breach) throws FolderException {
+        Subject subject = Objects.requireNonNull(breach.mode().subject());
+        return new ScenarioArgument(cluster, ScenarioArgument.options(subject.overrides()), subject)
+                .reproductions(out, List.of())
+                .apply(breach.failures().get(0).seed())
                 .typed();
     }
 }

@@ -246,6 +246,31 @@ final class PlantedTokenTest {
                         .count());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"workload.keys.names=[\"/a?token=TOKEN\"]", "workload.keys={names:\t[\"/a?token=TOKEN\"]}"})
+    void urlsInAnOverride(String value) throws IOException {
+        write("own.yaml", "{name: own, system: {name: raft-kv, nodes: 3}, duration: 2s, workload: {name: register, rate: 2/s}}");
+        String set = "--set " + value.replace("TOKEN", TOKEN);
+        runAll(0, set);
+        orrery(2, "run ~/in/own.yaml --set system.nodes=3,5 " + set);
+    }
+
+    @Test
+    void urlsInAnOverrideOfAnAssessment() throws IOException {
+        write("own.yaml", """
+                name: own
+                system: {like: etcd-3.5, nodes: 3}
+                workload: {name: register, rate: 2/s}
+                thresholds: {op-latency.max: < 500ms}
+                """);
+        orrery(1, "assess ~/in/own.yaml --seeds 1 --out ~/runs --set workload.keys.names=[\"/a?token=" + TOKEN + "\"]");
+        // The command for a violation runs a saved copy, which still has the key.
+        try (Stream<Path> files = Files.walk(directory.resolve("runs"))) {
+            Path copy = files.filter(file -> file.toString().endsWith(".yaml")).findAny().orElseThrow();
+            assertTrue(Files.readString(copy).contains(TOKEN));
+        }
+    }
+
     /** Returns one of four URLs, of which the first gets most requests. */
     private static String url(int request) {
         return request % 10 < 3 ? "/cart;id=TOKEN?q=o'x&token=TOKEN" + request % 10 : "/feed?token=TOKEN";

@@ -6,6 +6,7 @@ import dev.orrery.scenarios.language.YamlNode.Entry;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlNode.Sequence;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,8 +74,9 @@ public record Overrides(List<String> arguments) {
     /** Returns an argument for all output: a hash replaces environment values, passwords, commands and replayed requests. */
     public static String shown(String argument) {
         return (PRIVATE.matcher(argument).find()
-                                || Secrets.PASSWORD.matcher(argument).find())
-                        && !argument.matches("[^=]*=(" + REMOVED + "|hidden-[0-9a-f]+)")
+                                || Secrets.PASSWORD.matcher(argument).find()
+                                || !UrlSecrets.hide(argument).equals(argument))
+                        && argument.matches("(?s)[^=]*=(?!(" + REMOVED + "|hidden-[0-9a-f]+)$).*")
                 ? argument.substring(0, argument.indexOf('=')) + "=hidden-"
                         + Long.toHexString(Mix.hash(argument) >>> 32)
                 : argument;

@@ -58,8 +58,10 @@ public final class VariantOptions {
                 && options.combinations().stream().allMatch(isValid)) {
             String[] words = Stream.concat(Stream.of("compare", word), options.words().stream())
                     .toArray(String[]::new);
-            throw new UsageException(
-                    "--set takes one value here. To compare several values, run:\n  " + Reproduction.typed(words));
+            throw new UsageException("--set takes one value here. To compare several values, run"
+                    + (values.isPrivate()
+                            ? " `orrery compare` with the same options"
+                            : ":\n  " + Reproduction.typed(words)));
         }
         return text.parse(null, values);
     }
