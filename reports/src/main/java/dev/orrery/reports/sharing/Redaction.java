@@ -142,7 +142,7 @@ public final class Redaction {
 
     private void addKey(String key) {
         if (isDistinctive(key)) {
-            keys.putIfAbsent(UrlSecrets.hide(key), "key-" + (keys.size() + 1));
+            keys.putIfAbsent(UrlSecrets.hideValue(key), "key-" + (keys.size() + 1));
         }
     }
 
@@ -181,7 +181,7 @@ public final class Redaction {
     /** Replaces replayed keys and queries, which cannot be mistaken for Orrery's own words. */
     String withoutKeys(String text) {
         String label = isActive ? UrlSecrets.hide(text) : text;
-        String shown = keys.getOrDefault(label, label);
+        String shown = keys.getOrDefault(UrlSecrets.hideValue(text), label);
         return keys.isEmpty() ? shown : replace(WORD, shown, word -> withoutKey(word.group()));
     }
 
@@ -214,7 +214,7 @@ public final class Redaction {
                     : quoted.substring(1, quoted.length() - 1);
             boolean isName = !string.group(2).isEmpty();
             field[0] = isName ? text : field[0];
-            String shown = isName ? keys.getOrDefault(UrlSecrets.hide(text), text) : filter.apply(field[0], text);
+            String shown = isName ? keys.getOrDefault(UrlSecrets.hideValue(text), text) : filter.apply(field[0], text);
             return (shown.equals(text) ? quoted : Json.of(shown)) + string.group(2);
         });
     }

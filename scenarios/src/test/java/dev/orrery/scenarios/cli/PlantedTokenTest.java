@@ -271,6 +271,21 @@ final class PlantedTokenTest {
         }
     }
 
+    @Test
+    void quoteInTheQueryOfAReplayedKey() throws IOException {
+        write(
+                "access.log",
+                lines(line -> "10.9.0.1 - - [04/Mar/2026:09:00:00 +0000] \"GET /a?q=%22x\\x22&token=TOKEN" + line % 2
+                        + " HTTP/1.1\" 200 5 \"-\" \"app\""));
+        write("own.yaml", """
+                name: own
+                duration: 2s
+                system: {name: load-balancer, options: {policy: hash}}
+                workload: {name: requests, arrivals: {file: access.log}}
+                """);
+        runAll(0, "--set system.nodes=3");
+    }
+
     /** Returns one of four URLs, of which the first gets most requests. */
     private static String url(int request) {
         return request % 10 < 3 ? "/cart;id=TOKEN?q=o'x&token=TOKEN" + request % 10 : "/feed?token=TOKEN";

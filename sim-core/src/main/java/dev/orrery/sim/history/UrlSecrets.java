@@ -13,6 +13,10 @@ public final class UrlSecrets {
     private static final Pattern PARAMETER = Pattern.compile("([?;&](?:[\\w.%\\[\\]-]+=(?=[^=&;]))?)([^&;]+)");
     private static final Pattern PASSWORD = Pattern.compile("(://[^\\s/:@]*:)([^\\s/]+)(?=@)");
 
+    /** The start of a key with a query. A formatted collection or string, or a message of a text protocol, only contains keys. */
+    private static final Pattern KEY =
+            Pattern.compile("(?s)(?![\\[{\"].*[\\]}\"]$|.*\r\n)[^?\\p{Cntrl}]*(?:/[^\\s/?]*\\?|\\?[\\w.-]+=)");
+
     /** A hash, or the name of a variable that stands for its value. */
     private static final Pattern HIDDEN = Pattern.compile("~[0-9a-f]{12}|\\$\\{[\\w#]+\\}?");
 
@@ -32,6 +36,11 @@ public final class UrlSecrets {
     public static String hideKey(String key) {
         int query = key.indexOf('?');
         return query < 0 ? hide(key) : hide(key.substring(0, query)) + hashValues(PARAMETER, key.substring(query));
+    }
+
+    /** Filters a string that may be a whole key, such as a field of a message. */
+    public static String hideValue(String value) {
+        return value.indexOf('?') >= 0 && KEY.matcher(value).lookingAt() ? hideKey(value) : hide(value);
     }
 
     /** Returns the hash that stands for a value. It has 47 bits, so that the keys of a long log do not collide. */

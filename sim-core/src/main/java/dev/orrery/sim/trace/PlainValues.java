@@ -33,7 +33,7 @@ public final class PlainValues {
     private final ValueText json = new ValueText(false);
 
     /** Hides the secrets in a string. */
-    UnaryOperator<String> filter = UrlSecrets::hide;
+    UnaryOperator<String> filter = UrlSecrets::hideValue;
 
     /** Returns whether a value has no parts, and its text contains no memory address. */
     public static boolean isScalar(Object value) {

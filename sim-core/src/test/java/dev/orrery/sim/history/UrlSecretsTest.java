@@ -32,6 +32,19 @@ final class UrlSecretsTest {
                 UrlSecrets.hideKey("/api?f={\"a\": 1}&token=abc").replaceAll("~[0-9a-f]{12}", "#"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /a?q="x"&token=abc       | /a?q=#&token=#
+            GET /a?"x y"&token=abc   | GET /a?#&token=#
+            {/a?q=x: 1, /b: 2}       | {/a?q=#: 1, /b: 2}
+            is /data full? yes       | is /data full? yes
+            """)
+    void valueIsAWholeKeyOnlyIfItLooksLikeOne(String value, String shape) {
+        String shown = UrlSecrets.hideValue(value);
+        assertEquals(shape, shown.replaceAll("~[0-9a-f]{12}", "#"));
+        assertEquals(shown, UrlSecrets.hideValue(shown));
+    }
+
     @Test
     void differentUrlsStayDifferent() {
         assertEquals(

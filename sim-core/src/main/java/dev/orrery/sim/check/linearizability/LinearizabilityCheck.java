@@ -332,7 +332,7 @@ public final class LinearizabilityCheck implements HistoryCheck {
     /** The name of the object, such as {@code key 3}; empty if the history has only one. */
     private static String objectName(Model<?> model, List<Interval> object) {
         Object key = objectOf(model, object);
-        return key == null ? "" : "key " + ControlCharacters.escape(UrlSecrets.hide(key.toString()));
+        return key == null ? "" : "key " + ControlCharacters.escape(UrlSecrets.hideValue(key.toString()));
     }
 
     /** The key of an undecided search, with the properties that make it hard. */
@@ -361,7 +361,9 @@ public final class LinearizabilityCheck implements HistoryCheck {
     }
 
     private static String keyName(@Nullable Object key) {
-        return key == null ? "the only object" : "key " + ControlCharacters.escape(UrlSecrets.hide(key.toString()));
+        return key == null
+                ? "the only object"
+                : "key " + ControlCharacters.escape(UrlSecrets.hideValue(key.toString()));
     }
 
     /** The legal orders found, each confirmed by the {@link LinearizationVerifier}. */

@@ -42,8 +42,8 @@ public record ClientRecord(
         if (setup.scenario().workload().hooks().usesKeyNames()) {
             // The system needed the real keys, but the later stages only tell them apart.
             history.replaceOperations(operation -> operation.key() instanceof String key
-                            && !UrlSecrets.hide(key).equals(key)
-                    ? operation.withValues(value -> value instanceof String text ? UrlSecrets.hide(text) : value)
+                            && !UrlSecrets.hideValue(key).equals(key)
+                    ? operation.withValues(value -> value instanceof String text ? UrlSecrets.hideValue(text) : value)
                     : operation);
         }
         long now = setup.simulation().now();

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.play;
 
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.run.observe.FieldState;
@@ -64,6 +65,9 @@ final class RunSetup {
         }
         if (options.reports()) {
             simulation.splitLatencies();
+        }
+        if (scenario.workload().hooks().usesKeyNames()) {
+            simulation.filterTrace(UrlSecrets::hideValue);
         }
         cluster = scenario.system().cluster();
         notes = new NoteRecorder(scenario.goals(), scenario.thresholds());
