@@ -113,7 +113,7 @@ public final class Redaction {
             secrets.addPasswords(text);
             return shown;
         }
-        if (path.matches("/services/[^/]+/(redis|postgres).*|/system/options/config")) {
+        if (path.matches("/services/[^/]+/(redis|postgres).*|/system/.*")) {
             secrets.addPasswords(text);
             shown = Secrets.withoutPasswords(text);
         } else if (SCRIPT.matcher(path).matches()) {

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios;
 
+import java.util.stream.Stream;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.Operation;
 import java.util.Comparator;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Secrets {
     /** A password in a URL, an option, or a setting of Redis or PostgreSQL. The first group is the text before it, and the second is the password. */
     public static final Pattern PASSWORD = Pattern.compile(
-            "(?i)(://[^\\s/:@]*:(?=[^\\s/]*@)|(?:requirepass|masterauth|auth-pass +\\S+|-pass|--password|Bearer) +|password *= *|(?:\\buser |\\G(?!^))[^>\\n]*? >)"
+            "(?i)(://[^\\s/:@]*:(?=[^\\s/]*@)|(?:requirepass\\w*|masterauth\\w*|auth-pass +\\S+|-pass|--password|Bearer) +|password *= *|(?:\\buser |\\G(?!^))[^>\\n]*? >)"
                     + "(\"[^\"]*\"|'[^']*'|(?<=:)[^\\s/]+(?=@)|(?<=[?&;]password=)[^\\s&;]+|[^\\s\"']+)");
 
     /** A shorter value, such as a port, cannot be told from other text. */
@@ -60,7 +61,9 @@ public final class Secrets {
         PASSWORD.matcher(text)
                 .results()
                 .map(password -> password.group(2).replaceAll("^[\"']|[\"']$", ""))
-                .filter(password -> !password.matches("\\$\\{?[A-Z_]+\\}?"))
+                // Punctuation may be a part of the password, or may end the command or the setting.
+                .flatMap(password -> Stream.of(password.split("[;&|)]", 2)[0], password))
+                .filter(password -> !password.matches("\\$\\{?[A-Z_]+\\}?([;&|)].*)?"))
                 .forEach(password -> add("PASSWORD", password));
     }
 
@@ -111,6 +114,9 @@ public final class Secrets {
 
     /** Replaces the values in one pass, so that no value matches the name of another. */
     private String replace(String text, BiPredicate<Integer, String> isHiddenAt) {
+        if (names.isEmpty()) {
+            return text;
+        }
         StringBuilder shown = new StringBuilder();
         for (int at = 0; at < text.length(); ) {
             int length = 0;

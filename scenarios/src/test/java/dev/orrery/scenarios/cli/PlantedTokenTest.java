@@ -286,6 +286,26 @@ final class PlantedTokenTest {
         runAll(0, "--set system.nodes=3");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "nodes: [r1], options: {config: 'masterauth TOKEN extra'}",
+                "nodes: [r1], options: {config: 'requirepasss TOKEN; appendonly yes'}",
+                "nodes: [{name: r1, command: redis-server --masterauth TOKEN extra}]"
+            })
+    void settingThatARealServerEchoes(String system) throws IOException {
+        ServicesTest.requireNativePrograms();
+        assumeTrue(Files.exists(Path.of("/usr/bin/redis-server")), "this test needs Redis");
+        write("own.yaml", """
+                name: own
+                system: {name: real-redis, %s}
+                duration: 2s
+                workload: {name: register, rate: 10/s}
+                """.formatted(system));
+        orrery(3, "run ~/in/own.yaml --seed 0 --trace --out ~/runs");
+        assertTrue(Files.readString(directory.resolve("runs/latest/nodes.log")).contains("${PASSWORD"));
+    }
+
     /** Returns one of four URLs, of which the first gets most requests. */
     private static String url(int request) {
         return request % 10 < 3 ? "/cart;id=TOKEN?q=o'x&token=TOKEN" + request % 10 : "/feed?token=TOKEN";

@@ -9,6 +9,7 @@ import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.Timer;
 import dev.orrery.sim.service.Service;
 import dev.orrery.sim.service.ServiceHost;
+import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.ProgramStoppedException;
 import dev.orrery.supervisor.Frame.Kind;
 import dev.orrery.tcp.Datagram;
@@ -21,11 +22,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One boot of a {@link NativeProgram}. Virtual time stands still while the program runs, and the program stands still at all other times. */
-public final class NativeProcess implements Server {
+public final class NativeProcess implements Server, NativeSystem.Program {
     private static final long RESTART_NANOS = 1_000_000_000;
 
     private static final long STOP_NANOS = 30_000_000_000L;
@@ -115,6 +117,11 @@ public final class NativeProcess implements Server {
             }
         };
         streams = new Streams(tcp, this::send);
+    }
+
+    @Override
+    public void filterOutput(UnaryOperator<String> filter) {
+        console.filter = filter;
     }
 
     @Override

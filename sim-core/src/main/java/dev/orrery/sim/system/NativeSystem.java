@@ -2,6 +2,7 @@ package dev.orrery.sim.system;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A system whose servers are installed programs. A scenario can give each of its nodes another command. */
@@ -13,6 +14,12 @@ public interface NativeSystem extends SystemProvider, SystemHooks {
      * @param files the content of initial files, by their paths in the working directory
      */
     record Node(String name, @Nullable String command, Map<String, String> files) {}
+
+    /** The process of an installed program. */
+    interface Program {
+        /** Sets the function that hides the secrets in each line that the program prints. */
+        void filterOutput(UnaryOperator<String> filter);
+    }
 
     /** Returns this system for the nodes of a scenario, in order. Use the result to validate options and to create clusters. */
     SystemProvider on(List<Node> nodes);

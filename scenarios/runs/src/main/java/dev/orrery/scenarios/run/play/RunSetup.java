@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.run.play;
 
-import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.run.observe.FieldState;
 import dev.orrery.scenarios.run.observe.NoteRecorder;
@@ -21,14 +21,18 @@ import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.Provenance;
+import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.node.Process;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.ClusterHooks;
+import dev.orrery.sim.system.NativeSystem;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The fixed parts of one run: its simulation, cluster, fault injector and observers. A {@link RunKind} starts the nodes. */
@@ -44,6 +48,9 @@ final class RunSetup {
     private final FaultInjector faults;
     private final ProgramOutput log = new ProgramOutput();
     private final OperationSteps operationSteps;
+
+    /** The passwords of real servers; null for any other system. */
+    private final @Nullable Secrets passwords;
 
     /** Creates a simulation without nodes. */
     RunSetup(Scenario scenario, Seed seed, RunOptions options) {
@@ -66,9 +73,13 @@ final class RunSetup {
         if (options.reports()) {
             simulation.splitLatencies();
         }
-        if (scenario.workload().hooks().usesKeyNames()) {
-            simulation.filterTrace(UrlSecrets::hideValue);
-        }
+        passwords = scenario.system().provider() instanceof NativeSystem
+                ? scenario.system().passwords()
+                : null;
+        UnaryOperator<String> urls =
+                scenario.workload().hooks().usesKeyNames() ? UrlSecrets::hideValue : UrlSecrets::hide;
+        Secrets hidden = passwords;
+        simulation.filterTrace(hidden == null ? urls : text -> urls.apply(hidden.hide(text)));
         cluster = scenario.system().cluster();
         notes = new NoteRecorder(scenario.goals(), scenario.thresholds());
         observe();
@@ -171,7 +182,18 @@ final class RunSetup {
 
     /** Adds a node with a random clock error. */
     NodeId add(String name, ProcessFactory process, @Nullable String zone) {
-        return simulation.add(name, process, skew(name), drift(name), zone);
+        return simulation.add(
+                name, passwords == null ? process : filtered(process, passwords), skew(name), drift(name), zone);
+    }
+
+    private static ProcessFactory filtered(ProcessFactory factory, Secrets secrets) {
+        return host -> {
+            Process process = factory.create(host);
+            if (process instanceof NativeSystem.Program program) {
+                program.filterOutput(line -> UrlSecrets.hide(secrets.hide(line)));
+            }
+            return process;
+        };
     }
 
     private void observe() {
