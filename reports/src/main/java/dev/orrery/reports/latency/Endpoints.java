@@ -1,11 +1,17 @@
 package dev.orrery.reports.latency;
 
 import dev.orrery.reports.log.Memo;
+import dev.orrery.sim.history.UrlSecrets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The rule that groups URLs which differ only by an ID, such as {@code /users/7} and {@code /users/8}. */
-final class Endpoints {
+public final class Endpoints {
+    /** The length up to which an ID is taken for a name, such as a product's code, instead of a token. */
+    private static final int MAX_READABLE_ID = 12;
+
+    private static final Pattern SEGMENT = Pattern.compile("(?<=/)(?<!://)[^/;]++");
+
     /** An abbreviation, or words and small numbers between punctuation. Unlike in random text, each capital starts a syllable. */
     private static final Pattern WORDS = Pattern.compile(".{0,5}|@*+(?:[-_.:,+~*$(){}\\[\\] ]|[\\p{Ll}\\p{Lo}]{0,16}+"
             + "(?:(?=.[a-z]{0,3}[aeiouy]|[AEIOU\\P{ASCII}])\\p{Lu}\\p{Ll}{1,16}+)*+\\d{0,3}+(?![\\p{L}\\d]))*+");
@@ -27,6 +33,22 @@ final class Endpoints {
         return mayBeUrl && (text.contains("?") || text.contains(";") || text.contains("@"))
                 ? SECRET.matcher(text).replaceAll("")
                 : text;
+    }
+
+    /** Returns a key in which hashes replace the query values and the long IDs of its path. Numbers stay, as in {@code /products/123}. */
+    public static String hideKey(String key) {
+        String[] parts = UrlSecrets.hideKey(key).split("\\?", 2);
+        parts[0] = SEGMENT.matcher(parts[0])
+                .replaceAll(segment -> Matcher.quoteReplacement(withoutToken(segment.group())));
+        return String.join("?", parts);
+    }
+
+    private static String withoutToken(String segment) {
+        String name = EXTENSION.split(segment, 2)[0];
+        boolean isToken = name.length() > MAX_READABLE_ID
+                && !name.matches("\\d+")
+                && withoutId(segment).startsWith("{id}");
+        return isToken ? UrlSecrets.hash(name) + segment.substring(name.length()) : segment;
     }
 
     /** Removes the tokens and IDs from the URLs in a message. */

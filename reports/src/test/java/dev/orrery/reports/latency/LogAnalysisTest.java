@@ -536,6 +536,21 @@ final class LogAnalysisTest {
         return new LogAnalysis(table, limits, null);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "/reset/tokQ7x81mZp55KdA9, /reset/#",
+        "/f/tokQ7x81mZp55KdA9.pdf?page=2, /f/#.pdf?page=#",
+        "/s/123e4567-e89b-12d3-a456-426614174000/edit, /s/#/edit",
+        "/status/1234567890123456789, /status/1234567890123456789",
+        "/dp/B08N5WRWNW, /dp/B08N5WRWNW",
+        "/blog/consistent-hashing-2026, /blog/consistent-hashing-2026",
+        "https://cdn7x81mZp55KdA9.example.com/a, https://cdn7x81mZp55KdA9.example.com/a",
+        "user:7x81mZp55KdA9, user:7x81mZp55KdA9"
+    })
+    void keyKeepsItsWordsNumbersAndShortIds(String key, String shape) {
+        assertEquals(shape, Endpoints.hideKey(key).replaceAll("~[0-9a-f]{12}", "#"));
+    }
+
     @Test
     void under2PercentOfRandomTokensLookLikeWordsWithSeed1() {
         String alphabet = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";

@@ -306,6 +306,16 @@ final class PlantedTokenTest {
         assertTrue(Files.readString(directory.resolve("runs/latest/nodes.log")).contains("${PASSWORD"));
     }
 
+    @Test
+    void tokenInThePathOfAHotKey() throws IOException {
+        write(
+                "access.log",
+                lines(line -> "10.9.0.1 - - [04/Mar/2026:09:00:00 +0000] \"GET %s HTTP/1.1\" 200 5 \"-\" \"app\""
+                        .formatted(line % 3 == 0 ? "/products/123" : "/reset/TOKENx81mZp55KdA9")));
+        orrery(0, "balance -n a,b -k ~/in/access.log --no-ranking -v --out ~/balance");
+        assertTrue(Files.readString(directory.resolve("balance/hot-keys.csv")).contains("/products/123,"));
+    }
+
     /** Returns one of four URLs, of which the first gets most requests. */
     private static String url(int request) {
         return request % 10 < 3 ? "/cart;id=TOKEN?q=o'x&token=TOKEN" + request % 10 : "/feed?token=TOKEN";

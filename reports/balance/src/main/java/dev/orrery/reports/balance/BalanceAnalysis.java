@@ -6,6 +6,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.Assignment.Usage;
 import dev.orrery.reports.keys.KeyCounts;
+import dev.orrery.reports.latency.Endpoints;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.history.UrlSecrets;
@@ -137,7 +138,7 @@ public final class BalanceAnalysis {
     /** Returns one of the keys or groups as the report shows it, without its secrets. */
     String label(KeyCounts counts, int index) {
         String key = counts.text(index);
-        return hasPrivateKeys ? UrlSecrets.hash(key) : UrlSecrets.hideKey(key);
+        return hasPrivateKeys ? UrlSecrets.hash(key) : Endpoints.hideKey(key);
     }
 
     /** Returns whether one of the {@link #groups} may stand for Kafka records without a key. */
