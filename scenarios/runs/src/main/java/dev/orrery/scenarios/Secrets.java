@@ -1,7 +1,9 @@
 package dev.orrery.scenarios;
 
-import java.util.stream.Stream;
+import dev.orrery.sim.check.ScopedOutage;
 import dev.orrery.sim.history.CompareAndSet;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,13 +16,15 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The environment values and passwords of a scenario, and the filter that replaces each by {@code ${NAME}}. */
 public final class Secrets {
     /** A password in a URL, an option, or a setting of Redis or PostgreSQL. The first group is the text before it, and the second is the password. */
     public static final Pattern PASSWORD = Pattern.compile(
-            "(?i)(://[^\\s/:@]*:(?=[^\\s/]*@)|(?:requirepass\\w*|masterauth\\w*|auth-pass +\\S+|-pass|--password|Bearer) +|password *= *|(?:\\buser |\\G(?!^))[^>\\n]*? >)"
+            "(?i)(://[^\\s/:@]*:(?=[^\\s/]*@)|(?:requirepass\\w*|masterauth\\w*|auth-pass +\\S+|-pass|--password|Bearer) +|--token[ =]+"
+                    + "| -a(?<=(?:redis|valkey)-cli[^\\n;&|]{1,200}) +|password *= *|(?:\\buser |\\G(?!^))[^>\\n]*? >)"
                     + "(\"[^\"]*\"|'[^']*'|(?<=:)[^\\s/]+(?=@)|(?<=[?&;]password=)[^\\s&;]+|[^\\s\"']+)");
 
     /** A shorter value, such as a port, cannot be told from other text. */
@@ -28,6 +32,10 @@ public final class Secrets {
 
     private static final Pattern PLAIN_WORDS = Pattern.compile("[A-Z]?[a-z -]+");
     private static final Pattern NUMBER = Pattern.compile("[0-9.-]+");
+
+    /** The operations whose models neither join nor sort strings, and read no words in them. */
+    private static final Pattern COMPARING = Pattern.compile(
+            "read|write|cas|get|put|set|delete|add|remove|contains|enqueue|dequeue|drain|push|pop|peek|acquire|release|broadcast|echo|propose|generate");
 
     /** The name by value. A value comes before the shorter values that it may contain. */
     private final Map<String, String> names =
@@ -85,28 +93,50 @@ public final class Secrets {
                         at >= quotationStart || !PLAIN_WORDS.matcher(value).matches());
     }
 
-    /** Filters the strings in an operation. Plain words and numbers stay, because a check may need their meaning, as with {@code append}. */
-    public Operation hide(Operation operation) {
-        return operation.withValues(this::inValue);
+    /**
+     * Filters the strings in a history. Numbers stay. Plain words stay only if a check may do more with strings than tell them apart.
+     *
+     * @param hasCustomModel whether the user's code interprets the operations
+     */
+    public void hide(History history, boolean hasCustomModel) {
+        boolean keepsWords = hasCustomModel || !history.operations().stream().allMatch(this::onlyComparesStrings);
+        // A transaction's step may be named 'append'.
+        Predicate<String> stays = value -> NUMBER.matcher(value).matches()
+                || (keepsWords ? PLAIN_WORDS.matcher(value).matches() : value.equals("append"));
+        history.replaceOperations(operation -> operation.withValues(value -> inValue(value, stays)));
     }
 
-    private @Nullable Object inValue(@Nullable Object raw) {
+    private boolean onlyComparesStrings(Operation operation) {
+        String error = String.valueOf(operation.error());
+        if (ScopedOutage.isConflict(error) != ScopedOutage.isConflict(hide(error))) {
+            return false;
+        }
+        if (operation.f().equals("txn") && operation.input() instanceof List<?> steps) {
+            return steps.stream()
+                    .allMatch(step -> step instanceof List<?> parts
+                            && !parts.isEmpty()
+                            && Keyword.nameOf(parts.getFirst()).matches("r|read|w|write|append"));
+        }
+        return COMPARING.matcher(operation.f()).matches()
+                && (operation.input() instanceof CompareAndSet || !(operation.input() instanceof Record));
+    }
+
+    private @Nullable Object inValue(@Nullable Object raw, Predicate<String> stays) {
         if (raw instanceof String text) {
-            return replace(
-                    text,
-                    (at, value) -> !PLAIN_WORDS.matcher(value).matches()
-                            && !NUMBER.matcher(value).matches());
+            return replace(text, (at, value) -> !stays.test(value));
         } else if (raw instanceof CompareAndSet change) {
-            return new CompareAndSet(inValue(change.from()), inValue(change.to()));
+            return new CompareAndSet(inValue(change.from(), stays), inValue(change.to(), stays));
         } else if (raw instanceof List<?> list) {
-            return list.stream().<@Nullable Object>map(this::inValue).toList();
+            return list.stream()
+                    .<@Nullable Object>map(element -> inValue(element, stays))
+                    .toList();
         } else if (raw instanceof Set<?> set) {
             Set<@Nullable Object> shown = new LinkedHashSet<>();
-            set.forEach(element -> shown.add(inValue(element)));
+            set.forEach(element -> shown.add(inValue(element, stays)));
             return shown;
         } else if (raw instanceof Map<?, ?> map) {
             Map<@Nullable Object, @Nullable Object> shown = new LinkedHashMap<>();
-            map.forEach((key, value) -> shown.put(inValue(key), inValue(value)));
+            map.forEach((key, value) -> shown.put(inValue(key, stays), inValue(value, stays)));
             return shown;
         }
         return raw;

@@ -37,8 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 final class PlantedTokenTest {
     private static final String TOKEN = "plantedQ7";
+    private static final String WORDS = "correcthorsebattery";
     private static final Pattern ANY_FORM =
-            Pattern.compile("(?i)" + TOKEN + "|" + HexFormat.of().formatHex(TOKEN.getBytes(ISO_8859_1)));
+            Pattern.compile("(?i)" + WORDS + "|" + TOKEN + "|" + HexFormat.of().formatHex(TOKEN.getBytes(ISO_8859_1)));
 
     /** The commands for a scenario. {@code SET} stands for an option with the token, and {@code RUN} for the run directory. */
     private static final List<String> SCENARIO_COMMANDS = List.of(
@@ -136,6 +137,8 @@ final class PlantedTokenTest {
                 "services: {api: {comand: a, environment: {A: b, KEY: TOKEN}}}",
                 "services: {api: {command: a, enviroment: ['KEY=TOKEN']}}",
                 "services: {api: {comand: redis-cli --password TOKEN}}",
+                "services: {api: {comand: ./server --token TOKEN}}",
+                "services: {api: {comand: redis-cli -h db --token=TOKEN-first -a TOKEN-second ping}}",
                 "services: {api: {comand: a, environment: {A: {b}, KEY: TOKEN}}}",
                 "services:\n  api:\n    environment:\n    KEY: TOKEN",
                 "services:\n  api:\n    environment:\n      KEY: TOKEN: x",
@@ -249,7 +252,9 @@ final class PlantedTokenTest {
     @ParameterizedTest
     @ValueSource(strings = {"workload.keys.names=[\"/a?token=TOKEN\"]", "workload.keys={names:\t[\"/a?token=TOKEN\"]}"})
     void urlsInAnOverride(String value) throws IOException {
-        write("own.yaml", "{name: own, system: {name: raft-kv, nodes: 3}, duration: 2s, workload: {name: register, rate: 2/s}}");
+        write(
+                "own.yaml",
+                "{name: own, system: {name: raft-kv, nodes: 3}, duration: 2s, workload: {name: register, rate: 2/s}}");
         String set = "--set " + value.replace("TOKEN", TOKEN);
         runAll(0, set);
         orrery(2, "run ~/in/own.yaml --set system.nodes=3,5 " + set);
@@ -266,7 +271,9 @@ final class PlantedTokenTest {
         orrery(1, "assess ~/in/own.yaml --seeds 1 --out ~/runs --set workload.keys.names=[\"/a?token=" + TOKEN + "\"]");
         // The command for a violation runs a saved copy, which still has the key.
         try (Stream<Path> files = Files.walk(directory.resolve("runs"))) {
-            Path copy = files.filter(file -> file.toString().endsWith(".yaml")).findAny().orElseThrow();
+            Path copy = files.filter(file -> file.toString().endsWith(".yaml"))
+                    .findAny()
+                    .orElseThrow();
             assertTrue(Files.readString(copy).contains(TOKEN));
         }
     }
@@ -314,6 +321,56 @@ final class PlantedTokenTest {
                         .formatted(line % 3 == 0 ? "/products/123" : "/reset/TOKENx81mZp55KdA9")));
         orrery(0, "balance -n a,b -k ~/in/access.log --no-ranking -v --out ~/balance");
         assertTrue(Files.readString(directory.resolve("balance/hot-keys.csv")).contains("/products/123,"));
+    }
+
+    @Test
+    void optionsThatAShellEchoesAndAPassphraseInAHistory() throws IOException {
+        ServicesTest.requireNativePrograms();
+        write("own.yaml", """
+                name: own
+                duration: 1s
+                services:
+                  api:
+                    command: 'set -x; : --token TOKEN-option; : redis-cli -a TOKEN-client; echo up; exec sleep 1000'
+                    ready: {log: up}
+                    mount: []
+                test:
+                  mount: []
+                  environment: {PASS: %1$s, READ: %1$s}
+                  history: output
+                  run: |
+                    op() { sleep 0.1; echo '{"type":"'$1'","f":"'$2'","value":'$3'}'; }
+                    op invoke write '"'$PASS'"'; op ok write '"'$PASS'"'; op invoke read null; op ok read '"'$READ'"'
+                """.formatted(WORDS));
+        orrery(0, "run ~/in/own.yaml --seed 0 --trace --out ~/passed");
+        orrery(0, "check ~/passed/latest");
+        orrery(1, "run ~/in/own.yaml --seed 0 --out ~/runs --set test.environment.READ=another");
+        orrery(1, "check ~/runs/latest");
+    }
+
+    /** In the first history, a word names a step. In the second, it is the result of two appends. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "op txn '[[\"append\",1,1]]' '[[\"append\",1,1]]'; op txn '[[\"r\",1,null]]' '[[\"r\",1,[1]]]'",
+                "op append '\"foot\"' '\"foot\"'; op append '\"ball\"' '\"ball\"'; op get null '\"football\"'"
+            })
+    void wordsThatACheckNeedsStay(String operations) throws IOException {
+        ServicesTest.requireNativePrograms();
+        write("own.yaml", """
+                name: own
+                duration: 1s
+                services: {api: {command: sleep 1000, mount: []}}
+                test:
+                  mount: []
+                  environment: {MODE: append, GAME: football}
+                  history: output
+                  run: |
+                    event() { sleep 0.1; echo '{"type":"'$1'","f":"'$2'","value":'"$3"'}'; }
+                    op() { event invoke "$1" "$2"; event ok "$1" "$3"; }
+                    %s
+                """.formatted(operations));
+        orrery(0, "run ~/in/own.yaml --seed 0 --out ~/runs");
     }
 
     /** Returns one of four URLs, of which the first gets most requests. */

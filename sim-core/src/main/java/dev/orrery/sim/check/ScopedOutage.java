@@ -96,8 +96,12 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
     /** Concurrency control need not be fair, so a client may lose every conflict. Some client must still win each key. */
     private static boolean lostConflict(Request request, History history) {
         return request.outcome() == Request.Outcome.FAILED
-                && CONFLICT.matcher(String.valueOf(history.get(request.index()).error()))
-                        .find();
+                && isConflict(String.valueOf(history.get(request.index()).error()));
+    }
+
+    /** Returns whether an operation's error reports a conflict with another transaction. */
+    public static boolean isConflict(String error) {
+        return CONFLICT.matcher(error).find();
     }
 
     private static Stream<?> keys(Request request, History history) {

@@ -10,6 +10,7 @@ import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.run.observe.ProgramOutput;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.Check;
+import dev.orrery.sim.check.model.Models;
 import dev.orrery.sim.fault.FaultInjector;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
@@ -130,7 +131,8 @@ public final class TestHistory {
             }
             long origin = file.history().origin() - ServiceHost.START_NANOS;
             HistoryFile named = request(null).withKnownNames(file);
-            named.history().replaceOperations(cluster.secrets()::hide);
+            String model = system.test().model();
+            cluster.secrets().hide(named.history(), model != null && new Models().isProvided(model));
             simulation.replaceHistory(placed(named.history(), time -> toRunTime.applyAsLong(origin + time)));
             system.levels().forEach(level -> checks.add(request(level).forRun(named)));
             if (checks.isEmpty()) {
