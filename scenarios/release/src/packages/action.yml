@@ -12,8 +12,11 @@ inputs:
     description: Further options of `orrery sweep`, separated by spaces, such as --hunt --time-limit 10m.
     default: ""
   artifact:
-    description: The name of the artifact with the failures. Its scenarios keep their environment values, so that you can replay them. Each use of this action in a workflow needs its own.
+    description: The name of the artifact with the failures. Each use of this action in a workflow needs its own.
     default: orrery-failures
+  upload-secrets:
+    description: Whether the artifact includes scenarios, shrunk cases and traces. They keep raw environment values, passwords and replayed URLs.
+    default: "false"
   archive:
     description: The address of the release's tar.gz, or its path.
     default: "{{release.address}}/orrery-{{release.version}}.tar.gz"
@@ -69,6 +72,16 @@ runs:
           done
         } | tee -a "$GITHUB_STEP_SUMMARY" >"$out/comment.md"
         printf 'exit-code=%s\nout=%s\n' "$code" "$out" >>"$GITHUB_OUTPUT"
+
+    - name: Remove the files with raw values
+      if: steps.sweep.outputs.exit-code != '0'
+      shell: bash
+      env:
+        OUT: ${{ steps.sweep.outputs.out }}
+        UPLOAD_SECRETS: ${{ inputs.upload-secrets }}
+      # The repository's scenario and the seed reproduce a failure without them.
+      run: |
+        [[ $UPLOAD_SECRETS == true ]] || find "$OUT" -type f \( -name '*.yaml' -o -name trace.jsonl \) -delete
 
     - name: Keep the failures
       if: steps.sweep.outputs.exit-code != '0'

@@ -44,6 +44,7 @@ final class ActionTest {
 
     @Test
     void failingSweepKeepsItsCaseCommentsAndFails() throws Exception {
+        context.put("inputs.upload-secrets", "true");
         Files.writeString(folder.resolve("my cluster.yaml"), """
                 name: my-cluster
                 system: {name: raft-kv, nodes: 3, options: {mutant: R01, pre-vote: false}}
@@ -84,6 +85,11 @@ final class ActionTest {
         Program.Outcome last = run("slos", "");
         assertEquals(1, last.exitCode(), last::toString);
         assertTrue(Files.readString(folder.resolve("comment")).contains("1 of 2 scenarios"));
+        try (Stream<Path> files = Files.walk(Path.of(value("${{ steps.sweep.outputs.out }}")))) {
+            List<String> uploaded = files.map(file -> file.getFileName().toString()).toList();
+            assertTrue(uploaded.contains("report.html"), uploaded::toString);
+            assertFalse(uploaded.stream().anyMatch(name -> name.matches(".*\\.yaml|trace\\.jsonl")), uploaded::toString);
+        }
     }
 
     @Test
