@@ -49,8 +49,9 @@ public final class Redaction {
 
     /** Creates the filter for a scenario's YAML. */
     public Redaction(String yaml) {
-        isActive =
-                PRIVATE.matcher(yaml).find() || Secrets.PASSWORD.matcher(yaml).find();
+        isActive = PRIVATE.matcher(yaml).find()
+                || Secrets.PASSWORD.matcher(yaml).find()
+                || (yaml.contains("names") && !UrlSecrets.hide(yaml).equals(yaml));
         scenario = isActive ? rewrite(yaml) : yaml;
     }
 
