@@ -49,8 +49,9 @@ public final class Redaction {
 
     /** Creates the filter for a scenario's YAML. */
     public Redaction(String yaml) {
-        isActive =
-                PRIVATE.matcher(yaml).find() || Secrets.PASSWORD.matcher(yaml).find();
+        isActive = PRIVATE.matcher(yaml).find()
+                || Secrets.PASSWORD.matcher(yaml).find()
+                || (yaml.contains("names") && !UrlSecrets.hide(yaml).equals(yaml));
         scenario = isActive ? rewrite(yaml) : yaml;
     }
 
@@ -113,7 +114,7 @@ public final class Redaction {
             secrets.addPasswords(text);
             return shown;
         }
-        if (path.matches("/services/[^/]+/(redis|postgres).*|/system/options/config")) {
+        if (path.matches("/services/[^/]+/(redis|postgres).*|/system/.*")) {
             secrets.addPasswords(text);
             shown = Secrets.withoutPasswords(text);
         } else if (SCRIPT.matcher(path).matches()) {
@@ -142,7 +143,7 @@ public final class Redaction {
 
     private void addKey(String key) {
         if (isDistinctive(key)) {
-            keys.putIfAbsent(UrlSecrets.hide(key), "key-" + (keys.size() + 1));
+            keys.putIfAbsent(UrlSecrets.hideValue(key), "key-" + (keys.size() + 1));
         }
     }
 
@@ -181,7 +182,7 @@ public final class Redaction {
     /** Replaces replayed keys and queries, which cannot be mistaken for Orrery's own words. */
     String withoutKeys(String text) {
         String label = isActive ? UrlSecrets.hide(text) : text;
-        String shown = keys.getOrDefault(label, label);
+        String shown = keys.getOrDefault(UrlSecrets.hideValue(text), label);
         return keys.isEmpty() ? shown : replace(WORD, shown, word -> withoutKey(word.group()));
     }
 
@@ -214,7 +215,7 @@ public final class Redaction {
                     : quoted.substring(1, quoted.length() - 1);
             boolean isName = !string.group(2).isEmpty();
             field[0] = isName ? text : field[0];
-            String shown = isName ? keys.getOrDefault(UrlSecrets.hide(text), text) : filter.apply(field[0], text);
+            String shown = isName ? keys.getOrDefault(UrlSecrets.hideValue(text), text) : filter.apply(field[0], text);
             return (shown.equals(text) ? quoted : Json.of(shown)) + string.group(2);
         });
     }
