@@ -291,6 +291,43 @@ final class ConfiguredBalanceTest {
                         .exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            key,total~a,90~b,10            | --quiet               | 3
+            key,total~a,90~b,10            | --requests-field=2    | 0
+            key,total~a,90~b,10            | --requests-field=none | 0
+            key,requests~a,900~b,100       | --quiet               | 0
+            key,requests~a,900~b,100~,11   | --quiet               | 3
+            key,requests~a,900~b,100~,10   | --quiet               | 0
+            key,requests~a,900~b,100~,1000 | --quiet               | 0
+            key,requests~a,900~b,100~,~,   | --quiet               | 0
+            """)
+    void tableWhoseRequestsMayBeMiscountedCannotPass(String rows, String option, int exitCode) throws IOException {
+        Outcome outcome = new BalanceRun(
+                        directory, "upstream u { hash $request_uri; server 10.0.0.1:1; }", List.of(rows.split("~")))
+                .outcome("--threshold=2", option);
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/b, 3", "/b?user=2, 0"})
+    void listedUrlsWithoutTheKeyPreventAPass(String url, int exitCode) throws IOException {
+        Outcome outcome = new BalanceRun(
+                        directory, "upstream u { hash $arg_user; server 10.0.0.1:1; }", List.of("/a?user=1", url, url))
+                .outcome("--threshold=2");
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"uri, HTTP/2.0, 3", "uri, HTTP/1.1, 0", "uri path-only, HTTP/2.0, 0"})
+    void http2RequestsNeedTheirOriginIfHaproxyHashesIt(String method, String protocol, int exitCode)
+            throws IOException {
+        List<String> log = lines(9, i -> NGINX_LINE.formatted(i).replace("HTTP/1.1", protocol));
+        Outcome outcome =
+                new BalanceRun(directory, "backend u~balance " + method + "~server a x:1", log).outcome("--threshold=2");
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
+
     @Test
     void logConfirmsOnlyTheConfigurationThatWroteIt() throws IOException {
         String plain = "upstream u { hash $uri consistent; server a:1; }";

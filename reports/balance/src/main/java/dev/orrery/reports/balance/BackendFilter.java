@@ -1,6 +1,7 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.input.Anomalies;
 import dev.orrery.reports.log.LogField;
 import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.Memo;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class BackendFilter {
     private static final int MAX_COMPARED = 100_000;
     private static final double MIN_AGREEMENT = 0.99;
-
-    /** A result is in doubt if more than one in this many requests may belong elsewhere. */
-    static final int REQUESTS_PER_STRAY = 100;
 
     private final NodeGroup group;
     private final Map<String, String> servers;
@@ -134,8 +132,8 @@ final class BackendFilter {
     /** Returns the warnings that affect so many requests that the real load may be different. */
     List<Caveat> doubts() {
         List<Caveat> doubts = new ArrayList<>();
-        warnings(kept / REQUESTS_PER_STRAY).forEach(warning -> doubts.add(new Caveat(warning, false)));
-        if (keyless > kept / REQUESTS_PER_STRAY) {
+        warnings(kept / Anomalies.REQUESTS_PER_STRAY).forEach(warning -> doubts.add(new Caveat(warning, false)));
+        if (keyless > kept / Anomalies.REQUESTS_PER_STRAY) {
             String doubt = "the load omits " + Format.count(keyless) + " of " + Format.count(kept, "request")
                     + ", which have no key. To check only the requests with a key, filter the log";
             doubts.add(new Caveat(doubt, true));

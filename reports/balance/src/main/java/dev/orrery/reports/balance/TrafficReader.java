@@ -1,6 +1,7 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.input.Anomalies;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Sample;
 import dev.orrery.reports.input.TextStream;
@@ -73,6 +74,9 @@ public final class TrafficReader {
     private @Nullable RequestReader openedLog;
     private long keyless;
 
+    /** The HTTP/2 requests that were logged with only their path, although HAProxy hashes their whole URL. */
+    private long withoutOrigin;
+
     /** Whether the selected field of some request is not known to be the value that the balancer hashes. */
     private boolean selectsOtherKey;
 
@@ -122,15 +126,14 @@ public final class TrafficReader {
                     + " the real servers may get different requests than shown. Log $request_uri, and give"
                     + " --nodes the configuration with that log_format");
         }
+        if (Anomalies.areTooMany(withoutOrigin, keys.requests()) && !filter.confirmsPlacement()) {
+            doubts.add("the key needs the scheme and host of " + Format.count(withoutOrigin, "HTTP/2 request")
+                    + ", but the log lacks them. Use a log with whole URLs, or set 'balance uri path-only'");
+        }
         warnings.addAll(doubts);
         warnings.addAll(keys.warnings());
 
-        // The last line of a live log may be incomplete.
-        long tolerated = Math.max(1, keys.requests() / BackendFilter.REQUESTS_PER_STRAY);
-        long malformed = openedLog == null ? 0 : openedLog.malformed();
-        if (malformed > tolerated) {
-            doubts.add("the load omits " + Format.count(malformed, "unreadable line") + "; check --log-format");
-        }
+        doubts.addAll(keys.doubts());
         if (keyless > 0) {
             warnings.add("the simulation includes " + Format.count(keyless, "request")
                     + " without a key, but the tables of keys do not");
@@ -234,6 +237,9 @@ public final class TrafficReader {
             String key = ofColumn.apply(expression.evaluate(logged));
             if (!filter.accepts(request, key, log)) {
                 return null;
+            }
+            if ("target".equals(hashed) && key.startsWith("/") && "HTTP/2.0".equals(log.field("protocol"))) {
+                withoutOrigin++;
             }
             selectsOtherKey |=
                     replaced != null && !Arrays.equals(hashedPart(replaced.evaluate(logged)), hashedPart(key));

@@ -204,6 +204,11 @@ public final class KeyCounts {
         return source.description();
     }
 
+    /** Returns the reasons why these counts may not be the file's load, each with a fix. With any of them, nothing can pass. */
+    public List<String> doubts() {
+        return source.doubts(totalRequests);
+    }
+
     /** Returns the warnings about lines that were skipped or look suspicious. */
     public List<String> warnings() {
         return source.warnings();

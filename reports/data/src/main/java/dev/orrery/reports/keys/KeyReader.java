@@ -179,7 +179,7 @@ public final class KeyReader {
             if (skipped == null || !entry.key().isEmpty()) {
                 return true;
             }
-            anomalies.add(skipped, line());
+            anomalies.omit(skipped, line(), entry.requests());
         }
         return false;
     }
@@ -210,6 +210,11 @@ public final class KeyReader {
     /** Returns what was detected, such as {@code access log, key: url (gzip)}. */
     public String description() {
         return source.description() + (steps.isEmpty() ? "" : " (" + String.join(", ", steps) + ")");
+    }
+
+    List<String> doubts(long kept) {
+        return Stream.concat(anomalies.doubts(kept).stream(), source.doubts(kept).stream())
+                .toList();
     }
 
     /** Returns the warnings about the lines that have been read. */

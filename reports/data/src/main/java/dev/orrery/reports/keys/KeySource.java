@@ -29,4 +29,9 @@ interface KeySource {
     default List<String> warnings() {
         return List.of();
     }
+
+    /** Returns the doubts that the source has itself, given the number of requests that were kept. */
+    default List<String> doubts(long kept) {
+        return List.of();
+    }
 }

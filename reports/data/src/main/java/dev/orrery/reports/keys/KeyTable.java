@@ -136,8 +136,9 @@ final class KeyTable extends LineKeys {
     public @Nullable Entry parse(String line, Lines rest, Anomalies anomalies) throws IOException {
         long number = rest.number();
         if (number == table.firstLine() && possibleRequests != MISSING) {
-            anomalies.add("each row was counted as one request; if " + name(possibleRequests)
-                    + " has the number of requests, add --requests-field " + (possibleRequests + 1));
+            anomalies.doubt("each row was counted as one request, but " + name(possibleRequests)
+                    + " may have the number of requests; name it 'requests' or remove it, or add --requests-field "
+                    + (possibleRequests + 1) + " or --requests-field none");
         }
         List<String> cells = table.row(line, rest);
         if (cells == null) {
@@ -151,7 +152,7 @@ final class KeyTable extends LineKeys {
                             + "; fix or remove the row, and quote cells that contain the separator");
         }
         if (key >= cells.size() || cells.get(key).isEmpty()) {
-            anomalies.add("skipped %s without a key", number);
+            anomalies.omit("skipped %s without a key", number, keylessRequests(cells, number));
             return null;
         }
         if (hasSpaces && cells.size() != width) {
@@ -166,6 +167,15 @@ final class KeyTable extends LineKeys {
         }
         requestsSoFar += count;
         return new Entry(cells.get(key), count, bytes == MISSING ? 0 : number(cells, bytes, number));
+    }
+
+    /** Returns the requests of a row without a key. A blank row has none, and so has a row with the total of the rows above. */
+    private long keylessRequests(List<String> cells, long line) throws InvalidLineException {
+        if (requests == MISSING) {
+            return cells.stream().allMatch(String::isBlank) ? 0 : 1;
+        }
+        long count = requests < cells.size() && !cells.get(requests).isBlank() ? number(cells, requests, line) : 0;
+        return count == requestsSoFar ? 0 : count;
     }
 
     private long number(List<String> cells, int column, long line) throws InvalidLineException {

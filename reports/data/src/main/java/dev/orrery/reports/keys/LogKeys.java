@@ -72,6 +72,11 @@ final class LogKeys implements KeySource {
     }
 
     @Override
+    public List<String> doubts(long kept) {
+        return log.doubts(kept);
+    }
+
+    @Override
     public long line() {
         return log.line();
     }

@@ -5,6 +5,7 @@ import dev.orrery.reports.input.Cells;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Lines;
 import dev.orrery.reports.input.TextStream;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.request.Request.Outcome;
 import java.io.IOException;
 import java.io.InputStream;
@@ -359,9 +360,12 @@ public final class RequestReader {
         return unreadable / (double) Math.max(1, unreadable + requests);
     }
 
-    /** Returns the number of lines so far that have a request, but not in the format of the log. */
-    public long malformed() {
-        return unreadable;
+    /** Returns why a number of kept requests may not be the log's load, with a fix; empty if few lines were unreadable. */
+    public List<String> doubts(long kept) {
+        return Anomalies.areTooMany(unreadable, kept)
+                ? List.of("the load omits " + Counted.of(unreadable, "unreadable line")
+                        + "; correct or remove them, or check --log-format")
+                : List.of();
     }
 
     /** Returns the unused fields of a CSV or JSON file from an unknown tool. */
