@@ -34,6 +34,12 @@ final class DataFilesTest {
             duration: 3s
             """;
 
+    private static final String BALANCER = """
+            name: measured
+            system: {name: load-balancer, nodes: 2}
+            duration: 2s
+            """;
+
     private static final String FROM_FILES = CLUSTER + """
             workload: {name: register, rate: 100/s, zones: [a], keys: {file: keys.txt}}
             network: {distances: {file: pings.csv}}
@@ -214,6 +220,27 @@ final class DataFilesTest {
         assertEquals(30_000, keys.requests().get(0));
         assertEquals(60_000, keys.requests().stream().mapToLong(Long::longValue).sum());
         assertFalse(reading.problems().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"arrivals, 0, 0", "arrivals, 2, 0", "arrivals, 3, 3", "keys, 0, 0", "keys, 2, 0", "keys, 3, 3"})
+    void logWithManyUnreadableLinesGivesNoPass(String key, int unreadable, int exitCode) throws IOException {
+        write(
+                "access.log",
+                "192.0.2.1 - - [04/Mar/2026:09:00:00 +0000] \"GET /a HTTP/1.1\" 200 12 \"-\" \"x\"\n".repeat(200)
+                        + "1767225600.123 GET /a 200\n".repeat(unreadable));
+        String text = BALANCER + "workload: {name: requests, " + key + ": {file: access.log}}\n";
+
+        assertEquals(exitCode, run(text).exitCode());
+        assertEquals(unreadable == 0, read(text).problems().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"total, 3", "requests, 0"})
+    void columnThatMayCountRequestsGivesNoPass(String column, int exitCode) throws IOException {
+        write("keys.txt", "key," + column + "\na,90\nb,10\n");
+
+        assertEquals(exitCode, run(FROM_FILES).exitCode());
     }
 
     private void changeDataFiles() throws IOException {

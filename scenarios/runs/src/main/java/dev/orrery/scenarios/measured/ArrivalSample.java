@@ -164,6 +164,11 @@ public final class ArrivalSample {
         return requests.size() < total;
     }
 
+    /** Returns the reasons why the requests may not be the log's load, each with a fix. */
+    public List<String> doubts() {
+        return log.doubts(total);
+    }
+
     /** Returns what was skipped or assumed. */
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(log.warnings());

@@ -21,9 +21,10 @@ import java.util.Map;
  * @param distinct the number of distinct keys in the file
  * @param description the detected format of the file
  * @param warnings what was skipped or sampled
+ * @param doubts the reasons why the requests may not be the file's load, each with a fix
  */
 public record KeySample(
-        List<String> names, List<Long> requests, int distinct, String description, List<String> warnings) {
+        List<String> names, List<Long> requests, int distinct, String description, List<String> warnings, List<String> doubts) {
     /** The maximum number of keys. */
     public static final int MAX_KEYS = 10_000;
 
@@ -35,6 +36,7 @@ public record KeySample(
         names = List.copyOf(names);
         requests = List.copyOf(requests);
         warnings = List.copyOf(warnings);
+        doubts = List.copyOf(doubts);
     }
 
     /** Selects the keys. */
@@ -59,7 +61,7 @@ public record KeySample(
                         + Counted.of(hottest.length, "most requested key") + ", and a sample of "
                         + Counted.of(names.size() - hottest.length, "key") + " gets all other requests");
             }
-            return new KeySample(names, List.copyOf(chosen.values()), counts.size(), counts.description(), warnings);
+            return new KeySample(names, List.copyOf(chosen.values()), counts.size(), counts.description(), warnings, counts.doubts());
         }
         throw new MeasurementException("a key is longer than " + (MAX_BYTES >> 10) + " KiB");
     }

@@ -60,7 +60,7 @@ final class ArrivalKeys {
     private static final Shape<Values> LOG = Shape.<Values>of(
                     "arrival log",
                     "Requests read from a log, with the first request at time 0. A run replays at most the first "
-                            + Counted.of(ArrivalSample.MAX_REQUESTS, "request") + ", and warns if the log has more.",
+                            + Counted.of(ArrivalSample.MAX_REQUESTS, "request") + ", and cannot pass if it outlasts them. It also cannot pass if over 1% of the lines are unreadable.",
                     "system: {name: load-balancer, options: {policy: hash}}\nworkload: {name: requests, arrivals: {…}}")
             .key(FILE)
             .key(FIELD)
@@ -90,6 +90,7 @@ final class ArrivalKeys {
         sample.warnings()
                 .forEach(warning -> scope.problem(
                         ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), InputFiles.inScenarioTerms(warning)));
+        sample.doubts().forEach(doubt -> files.omit(values.get(FILE) + ": " + InputFiles.inScenarioTerms(doubt)));
         long last = sample.requests().get(sample.requests().size() - 1).at();
         if (sample.isCut() && last < scope.known(Facts.END).orElse(Long.MAX_VALUE)) {
             files.omit("the requests of the log after " + Durations.brief(last)
