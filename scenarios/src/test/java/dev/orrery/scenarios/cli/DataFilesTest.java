@@ -243,6 +243,26 @@ final class DataFilesTest {
         assertEquals(exitCode, run(FROM_FILES).exitCode());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            10001 | cache-size: 99 | hit-rate: '>= 0%'       | 3
+            10001 | cache-size: 99 | op-latency.p99: '< 1s'  | 3
+            10001 | cache-size: 0  | balance.requests: '< 2' | 3
+            10001 | cache-size: 0  | op-latency.p99: '< 1s'  | 0
+            10001 | cache-size: 99 | ''                      | 0
+            10000 | cache-size: 99 | hit-rate: '>= 0%'       | 0
+            """)
+    void limitThatDependsOnAllKeysDoesNotPassWithASample(int keys, String option, String limit, int exitCode)
+            throws IOException {
+        write("keys.txt", IntStream.range(0, keys).mapToObj(i -> "k" + i + "\n").collect(Collectors.joining()));
+        String text = BALANCER.replace("nodes: 2", "nodes: 2, options: {" + option + "}")
+                + "workload: {name: requests, keys: {file: keys.txt}}\n"
+                + (limit.isEmpty() ? "" : "thresholds: {" + limit + "}\n");
+
+        assertEquals(exitCode, run(text).exitCode());
+        assertEquals(keys <= KeySample.MAX_KEYS, read(text).problems().isEmpty());
+    }
+
     private void changeDataFiles() throws IOException {
         write("keys.txt", "other\n");
         Files.delete(folder.resolve("pings.csv"));

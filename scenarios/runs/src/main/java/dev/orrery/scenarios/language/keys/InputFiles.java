@@ -7,6 +7,8 @@ import dev.orrery.reports.keys.KeyCounts;
 import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.language.InputNotes;
 import dev.orrery.scenarios.language.Overrides;
@@ -41,6 +43,9 @@ final class InputFiles implements FileForm.Source {
 
     private final List<String> omitted = new ArrayList<>();
 
+    /** The key file of which the scenario has only a sample, or null. */
+    private @Nullable String sampledKeys;
+
     private record Replacement(String yaml, String note) {}
 
     /** Creates the files of a scenario in a directory. */
@@ -59,7 +64,9 @@ final class InputFiles implements FileForm.Source {
 
     KeySample keys(String file, @Nullable String field) throws IOException, MeasurementException {
         try {
-            return KeySample.of(KeyCounts.read(path(file), field));
+            KeySample sample = KeySample.of(KeyCounts.read(path(file), field));
+            sampledKeys = sample.names().size() < sample.distinct() ? file : null;
+            return sample;
         } catch (InvalidLineException invalid) {
             throw new MeasurementException(
                     invalid.line(),
@@ -80,6 +87,19 @@ final class InputFiles implements FileForm.Source {
     /** Records a part of a file that the run needs but cannot have, with a fix. */
     void omit(String problemAndFix) {
         omitted.add(problemAndFix);
+    }
+
+    /** Records the keys that a sample lacks, if a threshold depends on them: it limits the load balance, or the scenario has a cache. */
+    void checkSample(Scenario scenario) {
+        boolean hasCache = scenario.workload().driver().cacheNanos() > 0
+                || !scenario.system().options().texts().getOrDefault("cache-size", "0").equals("0");
+        boolean needsAllKeys = scenario.thresholds().stream()
+                .map(threshold -> threshold.metric().kind())
+                .anyMatch(kind -> hasCache || (kind.isBalance() && kind != MetricKind.OWNERSHIP_BALANCE));
+        if (sampledKeys != null && needsAllKeys) {
+            omit(sampledKeys + ": the run has only a sample of the keys, but caches and the load balance depend on all"
+                    + " of them; use a file with fewer keys, or check the limit with orrery balance");
+        }
     }
 
     /** Returns whether the {@linkplain #resolvedText resolved text} lists such a part. */

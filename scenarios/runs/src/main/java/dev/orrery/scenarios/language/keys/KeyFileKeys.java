@@ -35,7 +35,8 @@ final class KeyFileKeys {
                         "Keys read from a file, with the same popularity as in the file. A run has at most "
                                 + Counted.of(KeySample.MAX_KEYS, "key")
                                 + ". For a larger file it uses the most requested"
-                                + " keys and a sample of the others, with a warning.",
+                                + " keys and a sample of the others. With a sample, a limit on the load balance cannot pass, and"
+ + " neither can any threshold of a scenario with a cache.",
                         "workload: {name: register, keys: {…}}")
                 .key(FILE)
                 .key(FIELD)

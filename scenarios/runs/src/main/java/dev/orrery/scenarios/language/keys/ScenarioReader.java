@@ -57,6 +57,9 @@ public final class ScenarioReader {
         boolean isStudy = root.at(StudyKeys.STUDY) != null;
         StudySpec study = isStudy ? StudyKeys.SHAPE.read(root, scope) : null;
         Scenario scenario = isStudy ? null : scenario(root, file.source(), scope);
+        if (files != null && scenario != null) {
+            files.checkSample(scenario);
+        }
 
         String stored = files == null
                 ? null
