@@ -12,4 +12,4 @@ workload: {name: list-append, clients: 40, rate: 100/s, timeout: 2s, keys: {coun
 faults:
   - kill: {target: {nodes: [n1]}, restart-after: 8s}
     at: 5s
-thresholds: {failed: "< 1%", op-latency.p99: "< 1s"}
+thresholds: {answered: "> 95%", op-latency.p99: "< 1s"}

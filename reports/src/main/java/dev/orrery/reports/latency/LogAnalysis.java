@@ -103,9 +103,6 @@ public final class LogAnalysis {
 
     final RareNames rareNames;
 
-    /** Whether each unknown outcome is a timeout that no request outlasted, so that the clients did not fall behind. */
-    final boolean keptUp;
-
     /** The number of requests that outlasted a timeout. A run counts such a success as late. */
     final long maybeLate;
 
@@ -145,7 +142,6 @@ public final class LogAnalysis {
         beyondTimeouts = thresholds.stream()
                 .filter(threshold -> Timeouts.mayMiss(threshold, table))
                 .toList();
-        keptUp = Timeouts.outlasting(table, 0) == 0;
         maybeLate = Timeouts.outlasting(table, Outages.MIN_NANOS);
         inProgress = table.inProgress;
         sources = List.copyOf(table.sources);

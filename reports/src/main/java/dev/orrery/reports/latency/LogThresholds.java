@@ -152,10 +152,8 @@ public final class LogThresholds {
     }
 
     private static @Nullable String doubtAboutShare(Threshold threshold, RequestCounts counts, LogAnalysis log) {
-        // A timeout with the outcome info is no failure, as in a run. Any other unknown outcome may hide failures.
         long stated = log.errors("info"::equals, threshold.metric().f());
-        long excused = counts.ok() > 0 && log.keptUp ? stated : 0;
-        long unclear = threshold.metric().kind() == MetricKind.FAILED ? Math.max(0, counts.unknown() - excused) : 0;
+        long unclear = threshold.metric().kind() == MetricKind.FAILED ? counts.unknown() : 0;
         long late = stated > 0 ? Math.min(counts.ok(), log.maybeLate) : 0;
         RequestCounts worst = counts.plus(new RequestCounts(-late, late, unclear, -unclear, 0, 0, 0));
         if (!holds(threshold, worst)) {

@@ -88,6 +88,16 @@ class DueRequestsTest {
         assertEquals("0%", result.thresholds().get(0).value());
     }
 
+    @ParameterizedTest
+    @CsvSource({"failed: '< 0.1%', INCONCLUSIVE", "failed: '< 50%', PASS", "answered: '> 99.9%', FAIL"})
+    void unknownOutcomesMayBeFailures(String limit, Verdict verdict) {
+        RunResult result =
+                raft("rate: 50/s, clients: 200, mix: {write: 1}", "{pause: {mode: all}, at: 3s, for: 3s}", limit);
+
+        assertEquals(0, result.requests().counts().failedOrLate());
+        assertEquals(List.of(verdict), verdicts(result));
+    }
+
     /** One client and one server are a queue: a read takes 2 ms, or 1 s to time out while the server is paused. */
     @ParameterizedTest
     @ValueSource(longs = {5_500, 9_500, 20_000})
