@@ -43,6 +43,14 @@ final class HonouredInputsTest {
         assertEquals(List.of(), warnings(run));
     }
 
+    @ParameterizedTest
+    @CsvSource({"200ms, INCONCLUSIVE", "40ms, PASS"})
+    void limitNeedsOneDistanceForBothDirections(String back, Verdict verdict) {
+        String second = "network.distances.3={between: [eu, us], latency: " + back + "}";
+        assertEquals(verdict, verdict(REGIONS, "thresholds.op-latency.p99=< 900ms", ASIA, second));
+        assertEquals(Verdict.PASS, verdict(REGIONS, ASIA, second));
+    }
+
     @Test
     void safetyChecksNeedNoDistance() {
         assertEquals(Verdict.PASS, verdict(REGIONS));

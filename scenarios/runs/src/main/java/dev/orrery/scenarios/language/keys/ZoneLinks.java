@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -141,6 +142,18 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
             }
         }
         return missing;
+    }
+
+    /** Returns the first pair of zones that exchange messages and have two different distances, as {@code a and b}. */
+    public Optional<String> contradicted(NetworkConfig network) {
+        Map<List<String>, Distribution> first = new LinkedHashMap<>();
+        for (Distance entry : network.distances()) {
+            Distribution earlier = first.putIfAbsent(pair(entry), entry.latency());
+            if (earlier != null && !earlier.equals(entry.latency()) && hasServerIn(entry.zone(), entry.other())) {
+                return Optional.of(String.join(" and ", pair(entry)));
+            }
+        }
+        return Optional.empty();
     }
 
     private void warnAboutMissing(NetworkConfig network, YamlNode at, Scope scope) {

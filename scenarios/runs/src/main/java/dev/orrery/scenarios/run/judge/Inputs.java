@@ -19,6 +19,8 @@ import java.util.Optional;
 
 /** The inputs that a run could not honour, which prevent any pass, and the times that it had to guess, which prevent a threshold's pass. */
 public final class Inputs {
+    private static final String DISTANCES = "network.distances";
+
     /** A time that the scenario lacks, with the key that would supply it. */
     public record Guess(String key, String timeAndFix) {}
 
@@ -76,7 +78,18 @@ public final class Inputs {
 
     /** Returns the first time that the scenario lacks; empty if the run guessed none. */
     public static Optional<Guess> guessedTime(PlayedRun played) {
-        Scenario scenario = played.scenario();
+        return guessedTime(played.scenario())
+                .or(() -> played.system().participatingServices().stream()
+                        .filter(node -> !played.scenario().network().distances().isEmpty())
+                        .findFirst()
+                        .map(node -> new Guess(
+                                DISTANCES,
+                                "the distances to " + node
+                                        + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone")));
+    }
+
+    /** Returns the first time that every run of a scenario has to guess; empty if there is none. */
+    public static Optional<Guess> guessedTime(Scenario scenario) {
         if (scenario.cpu().isEmpty()
                 && scenario.faults().faults().stream()
                         .anyMatch(planned ->
@@ -87,15 +100,12 @@ public final class Inputs {
         if (scenario.network().distances().isEmpty()) {
             return Optional.empty();
         }
-        return ZoneLinks.of(scenario).missing(scenario.network()).stream()
+        ZoneLinks links = ZoneLinks.of(scenario);
+        return links.missing(scenario.network()).stream()
                 .findFirst()
-                .map(pair -> "the distance between " + pair + ": add it to 'network.distances'")
-                .or(
-                        () -> played.system().participatingServices().stream()
-                                .findFirst()
-                                .map(
-                                        node -> "the distances to " + node
-                                                + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone"))
-                .map(distance -> new Guess("network.distances", distance));
+                .map(pair -> pair + ": add it to 'network.distances'")
+                .or(() -> links.contradicted(scenario.network())
+                        .map(pair -> pair + ", which has two values: keep one entry for both directions"))
+                .map(pairAndFix -> new Guess(DISTANCES, "the distance between " + pairAndFix));
     }
 }
