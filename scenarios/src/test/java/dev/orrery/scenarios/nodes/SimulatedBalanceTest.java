@@ -288,6 +288,13 @@ final class SimulatedBalanceTest {
             upstream u { server a; server b; }                                                                  | --then=a,b | true
             backend u~server a x:1 maxqueue 5~server b x:2                                                      | --quiet    | true
             upstream u { server a; server b; } server { location / { include a.conf; proxy_pass http://u; } }   | --quiet    | true
+            http { include a.conf; upstream u { server a; server b; } server { location / { proxy_pass http://u; } } } | --quiet | true
+            include a.conf; upstream u { server a; server b; } server { location / { proxy_pass http://u; } } | --quiet | true
+            http { include mime.types; map $a $b { include a.map; } upstream u { server a; server b; } server { location / { proxy_pass http://u; } } } | --quiet | false
+            include main.conf; http { upstream u { server a; server b; } server { location / { proxy_pass http://u; } } } | --quiet | false
+            ~# configuration file /etc/nginx.conf:~http { include a.conf; upstream u { server a; server b; } server { location / { proxy_pass http://u; } } } | --quiet | true
+            ~# configuration file /etc/nginx.conf:~http { include a.conf; include d/*; upstream u { server a; server b; } server { location / { proxy_pass http://u; } } }~# configuration file /etc/a.conf:~gzip on; | --quiet | false
+            ~# configuration file /etc/nginx.conf:~http { include a.conf; upstream u { server a; server b; } server { location / { proxy_pass http://u; } } }~# configuration file /etc/a.conf:~limit_req zone=z; | --quiet | true
             listen u~maxconn 5~server a x:1~server b x:2                                                        | --quiet    | true
             listen u~maxconn 3000~server a x:1~server b x:2                                                     | --quiet    | false
             upstream u { server a:1; server b:1; } server { location / { proxy_pass http://u; } location /a { proxy_pass http://u; proxy_read_timeout 5; } } | --quiet | true

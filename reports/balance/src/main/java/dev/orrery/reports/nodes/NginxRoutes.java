@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 /** The directives outside the upstream blocks of an nginx configuration: locations, rewrites, timeouts and retries. */
 record NginxRoutes(NginxTree root) {
+    private static final Pattern DUMPED = Pattern.compile("(?m)^# configuration file (.+):$");
     private static final Pattern USES_PATH = Pattern.compile("\\$\\{?(document_)?uri\\b");
     private static final Pattern USES_QUERY = Pattern.compile("\\$\\{?(arg_|args|is_args|query_string)");
     private static final Pattern REDIRECT =
@@ -84,7 +85,7 @@ record NginxRoutes(NginxTree root) {
         }
     }
 
-    private static void inspect(NginxTree directive, NodeGroup group, String expression) {
+    private void inspect(NginxTree directive, NodeGroup group, String expression) {
         String text = directive.line.text();
         boolean mayHideRewrite = directive.name.equals("include")
                 && directive.server().isPresent()
@@ -96,11 +97,33 @@ record NginxRoutes(NginxTree root) {
         if (changes && !REDIRECT.matcher(text).matches()) {
             group.changesKey(directive.line, directive.name);
         } else if (text.matches("include (?!.*(mime\\.types|_params|modules)).*")) {
-            group.assumptions.add("included files, which are not read, do not affect this upstream");
+            boolean isUnread = !isDumped(directive.line.word(1), group.source);
             if (directive.server().isPresent()) {
                 group.rules.omit(directive.line, "include");
+            } else if (isUnread && isInherited(directive)) {
+                group.rules.omitted.add(
+                        "the file that line " + directive.line.number() + " includes, which nginx -T would add");
+            }
+            if (isUnread || directive.server().isPresent()) {
+                group.assumptions.add("included files, which are not read, do not affect this upstream");
             }
         }
+    }
+
+    /** Returns whether a text is the output of {@code nginx -T} with an included file. A wildcard may match no file. */
+    private static boolean isDumped(String file, String text) {
+        return DUMPED.matcher(text)
+                .results()
+                .anyMatch(dumped -> file.matches(".*[*?\\[].*") || ("/" + dumped.group(1)).endsWith("/" + file));
+    }
+
+    /** Returns whether server blocks inherit a directive. A file without an http or stream block is itself a part of such a block. */
+    private boolean isInherited(NginxTree directive) {
+        List<NginxTree> blocks = root.children.stream()
+                .filter(block -> block.name.matches("http|stream"))
+                .toList();
+        return (blocks.isEmpty() ? List.of(root) : blocks)
+                .stream().anyMatch(block -> block.children.contains(directive));
     }
 
     private static Map<String, String> options(NginxTree pass, ProxyRules rules) {
