@@ -94,13 +94,6 @@ public final class LogThresholds {
             text = Durations.brief(text, threshold.bound()) + ", without "
                     + Format.count(upgraded, "upgraded connection");
         }
-        if (doubt == null && measure.isLatency() && log.sources.stream().anyMatch(LogSource::omitsTimeouts)) {
-            // A single timeout would decide the maximum.
-            return result(
-                    threshold,
-                    Durations.brief(text, threshold.bound()) + ", but hey does not log timeouts",
-                    measure == MetricKind.MAX ? Verdict.INCONCLUSIVE : Verdict.PASS);
-        }
         return doubt == null ? result(threshold, text, Verdict.PASS) : result(threshold, doubt, Verdict.INCONCLUSIVE);
     }
 
@@ -138,6 +131,8 @@ public final class LogThresholds {
                 return "the log has no duration for " + Format.count(untimed, "request");
             } else if (log.beyondTimeouts.contains(threshold)) {
                 return "depends on requests that may have timed out before they reached the limit";
+            } else if (threshold.isUpperLimit() && log.sources.stream().anyMatch(LogSource::omitsTimeouts)) {
+                return "hey does not log timeouts; use a tool that does, such as vegeta or k6";
             }
             return log.sources.stream()
                     .map(LogSource::durationDoubt)

@@ -143,12 +143,11 @@ final class LogAnalysisTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"max<1s, INCONCLUSIVE, true", "p99<1s, PASS, true", "max<9ms, FAIL, false"})
-    void limitThatHeyMeetsMentionsTimeouts(String threshold, Verdict verdict, boolean mentions) throws IOException {
+    @CsvSource({"max<1s, INCONCLUSIVE", "p99<1s, INCONCLUSIVE", "p99>9ms, PASS", "max<9ms, FAIL"})
+    void logWithoutTimeoutsMeetsNoUpperLimitOnLatency(String threshold, Verdict verdict) throws IOException {
         LogReport report = LogReport.of(analysis("response-time,status-code,offset\n0.1,200,0.1", threshold));
 
         assertEquals(verdict, report.verdict());
-        assertEquals(mentions, report.thresholds().get(0).value().contains("timeouts"));
     }
 
     @Test
