@@ -172,10 +172,6 @@ public record BalanceRequest(
                     + " --simulate. For the hit rate, add --cache-size. To see what hashing would do, add --algorithm "
                     + chosen.group().product());
         }
-        Placement then = chosen.then();
-        if (then != null && then.members().size() < replication.count()) {
-            warnings.add("--then has fewer nodes than --replicas, so every key loses a replica");
-        }
         Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
         BalanceAnalysis analysis = new BalanceAnalysis(
                 chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
@@ -213,6 +209,12 @@ public record BalanceRequest(
         Set<Caveat> caveats = new LinkedHashSet<>(
                 (observed != null && caches == null) || traffic.confirmsPlacement() ? List.of() : chosen.caveats());
         caveats.addAll(chosen.thenCaveats());
+        Placement then = chosen.then();
+        if (then != null && then.members().size() < replication.count()) {
+            String text = "--then has fewer nodes than --replicas, so every key loses a replica: add nodes, or lower --replicas";
+            warnings.add(text);
+            caveats.add(new Caveat(text, false));
+        }
         List<String> unmatched = observed == null ? List.of() : observed.doubts();
         warnings.addAll(unmatched);
         List<Caveat> doubts = Stream.concat(

@@ -328,6 +328,14 @@ final class ConfiguredBalanceTest {
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'a,b', 3", "'a,b,c', 0"})
+    void changeThatCannotKeepTheReplicasCannotPass(String then, int exitCode) throws IOException {
+        Outcome outcome = new BalanceRun(directory, "a~b~c~d", lines(900, i -> "k" + i))
+                .outcome("--algorithm=rendezvous", "--replicas=3", "--then=" + then, "--threshold=2");
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
+
     @Test
     void logConfirmsOnlyTheConfigurationThatWroteIt() throws IOException {
         String plain = "upstream u { hash $uri consistent; server a:1; }";
