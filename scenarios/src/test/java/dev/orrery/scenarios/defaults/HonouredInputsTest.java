@@ -96,6 +96,21 @@ final class HonouredInputsTest {
                         + "}"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [[n1, n2, n3]]   | INCONCLUSIVE
+            [[n1, n2]]       | PASS
+            [[n1, n2], [n3]] | PASS
+            """)
+    void partitionNeedsTwoSides(String groups, Verdict verdict) {
+        assertEquals(verdict, verdict("""
+                system: {name: raft-kv, nodes: 3}
+                duration: 5s
+                workload: {name: register, rate: 20/s}
+                faults: [{partition: {shape: groups, groups: %s}, at: 1s, for: 1s}]
+                """.formatted(groups)));
+    }
+
     private static Verdict verdict(String scenario, String... values) {
         return run(scenario, values).result().outcome().verdict();
     }

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.MembershipFault;
+import dev.orrery.sim.fault.NetworkFault;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
@@ -33,6 +34,9 @@ public final class Inputs {
             Fault fault = planned.fault();
             if (fault.action() instanceof MembershipFault.ReplaceNode && selectsSeveral(fault.target(), scenario)) {
                 lines.add("replace-node replaces only the first of its targets: write one fault for each server");
+            }
+            if (fault instanceof NetworkFault.Partition partition && hasOneSide(partition, scenario)) {
+                lines.add("a partition with all servers in one group separates nothing: write two groups");
             }
         }
         long needed = durationForThresholds(scenario);
@@ -61,6 +65,14 @@ public final class Inputs {
                         .filter(length -> length < Long.MAX_VALUE)
                         .sum()
                 : 0;
+    }
+
+    private static boolean hasOneSide(NetworkFault.Partition partition, Scenario scenario) {
+        return partition.groups().size() == 1
+                && scenario.system().nodes().stream()
+                        .allMatch(server -> partition.groups().getFirst().contains(server.name()))
+                && scenario.faults().faults().stream()
+                        .noneMatch(planned -> planned.fault().action() instanceof MembershipFault);
     }
 
     private static boolean selectsSeveral(Target target, Scenario scenario) {
