@@ -60,6 +60,20 @@ final class CompareCommandTest {
         return names;
     }
 
+    @ParameterizedTest
+    @CsvSource({"'[a, b, c]', 3, 0", "'[a, b]', 0, 1"})
+    void guessedDistanceGivesNoBestVariant(String zones, int exitCode, int best) {
+        Outcome outcome = compare(
+                "--base=system.nodes={count: 3, zones: " + zones + "}",
+                "--base=duration=1s",
+                "--base=network.distances=[{between: [a, b], latency: 2ms}]",
+                "--set=network.distances.0.latency=9ms",
+                "--json");
+
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+        assertEquals(best, new JsonMapper().readTree(outcome.out()).get("best").size(), outcome::toString);
+    }
+
     @Test
     void slowerNetworkIsFoundToBeWorseWithItsInterval() {
         Outcome outcome = compare("--set", "network.latency=2ms", "--json");
