@@ -58,14 +58,11 @@ final class OwnSystemTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"latency.p99, 1", "op-latency.p99, 0"})
-    void builtInNameThatHidesAMetricGetsAWarning(String metric, int warnings) {
-        assertEquals(
-                warnings,
-                run(NAIVE.formatted(1) + "thresholds: {" + metric + ": '< 1s'}", 1)
-                        .plan()
-                        .caveats()
-                        .size());
+    @CsvSource({"latency.p99, > 1us, INCONCLUSIVE", "latency.p99, < 1s, PASS", "op-latency.p99, > 1us, PASS"})
+    void builtInNameDoesNotHideAMetricThatMissesTheLimit(String metric, String limit, Verdict verdict) {
+        var result = run(NAIVE.formatted(1) + "thresholds: {" + metric + ": '" + limit + "'}", 1);
+        assertEquals(verdict, result.outcome().verdict());
+        assertEquals(List.of(), result.plan().caveats());
     }
 
     @ParameterizedTest

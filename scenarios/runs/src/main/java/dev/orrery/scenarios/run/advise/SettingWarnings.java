@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run.advise;
 
-import dev.orrery.scenarios.OwnMetrics;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.FaultWarning;
@@ -64,7 +63,6 @@ final class SettingWarnings {
 
         triggeredInTheWarmUp(played, ledger).ifPresent(warnings::add);
         isolatedSeparately(scenario).ifPresent(warnings::add);
-        scenario.thresholds().forEach(limit -> hiddenMetric(limit, played).ifPresent(warnings::add));
         if (judged.outcome().verdict() != Verdict.FAIL
                 && !judged.notGuaranteed().isEmpty()) {
             staleReads(scenario).ifPresent(warnings::add);
@@ -140,17 +138,5 @@ final class SettingWarnings {
                         planned -> FaultWarning.ofSetting(
                                 "faults",
                                 "a partition also isolates its targets from each other: to keep them together, use 'groups' or 'shape: zone'"));
-    }
-
-    private static Optional<FaultWarning> hiddenMetric(Threshold limit, PlayedRun played) {
-        return Optional.of(limit.metric())
-                .filter(metric -> OwnMetrics.existIn(played.scenario().system().provider()))
-                .filter(metric -> metric.kind().isLatency() && metric.name().matches(OwnMetrics.NAME))
-                .flatMap(new OwnMetrics(played.system().metrics(), played.endedAt())::value)
-                .map(
-                        own -> FaultWarning.ofSetting(
-                                "thresholds." + limit.metric().name(),
-                                limit.metric().name()
-                                        + " limits the clients' latency, not your metric with the same name: rename your metric"));
     }
 }
