@@ -211,7 +211,8 @@ public record BalanceRequest(
         caveats.addAll(chosen.thenCaveats());
         Placement then = chosen.then();
         if (then != null && then.members().size() < replication.count()) {
-            String text = "--then has fewer nodes than --replicas, so every key loses a replica: add nodes, or lower --replicas";
+            String text =
+                    "--then has fewer nodes than --replicas, so every key loses a replica: add nodes, or lower --replicas";
             warnings.add(text);
             caveats.add(new Caveat(text, false));
         }

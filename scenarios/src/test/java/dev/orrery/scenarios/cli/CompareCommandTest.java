@@ -61,8 +61,8 @@ final class CompareCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'[a, b, c]', 3, 0", "'[a, b]', 0, 1"})
-    void guessedDistanceGivesNoBestVariant(String zones, int exitCode, int best) {
+    @CsvSource({"'[a, b, c]', 3, false", "'[a, b]', 0, true"})
+    void guessedDistanceGivesNoBestVariant(String zones, int exitCode, boolean hasBest) {
         Outcome outcome = compare(
                 "--base=system.nodes={count: 3, zones: " + zones + "}",
                 "--base=duration=1s",
@@ -71,7 +71,8 @@ final class CompareCommandTest {
                 "--json");
 
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);
-        assertEquals(best, new JsonMapper().readTree(outcome.out()).get("best").size(), outcome::toString);
+        assertEquals(
+                hasBest, !new JsonMapper().readTree(outcome.out()).get("best").isEmpty(), outcome::toString);
     }
 
     @Test

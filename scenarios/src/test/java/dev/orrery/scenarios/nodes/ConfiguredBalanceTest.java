@@ -323,8 +323,8 @@ final class ConfiguredBalanceTest {
     void http2RequestsNeedTheirOriginIfHaproxyHashesIt(String method, String protocol, int exitCode)
             throws IOException {
         List<String> log = lines(9, i -> NGINX_LINE.formatted(i).replace("HTTP/1.1", protocol));
-        Outcome outcome =
-                new BalanceRun(directory, "backend u~balance " + method + "~server a x:1", log).outcome("--threshold=2");
+        Outcome outcome = new BalanceRun(directory, "backend u~balance " + method + "~server a x:1", log)
+                .outcome("--threshold=2");
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);
     }
 

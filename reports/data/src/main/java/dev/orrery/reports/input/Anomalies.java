@@ -59,8 +59,9 @@ public final class Anomalies {
     /** Returns the reasons why a number of kept requests may not be the file's load, each with a fix. */
     public List<String> doubts(long kept) {
         List<String> all = new ArrayList<>(doubts);
-        long omitted =
-                kinds.values().stream().mapToLong(lines -> lines.omittedRequests).sum();
+        long omitted = kinds.values().stream()
+                .mapToLong(lines -> lines.omittedRequests)
+                .sum();
         if (areTooMany(omitted, kept)) {
             all.add("the load omits " + Counted.of(omitted, "request")
                     + " without a key; add the missing keys, or remove those lines");

@@ -24,7 +24,12 @@ import java.util.Map;
  * @param doubts the reasons why the requests may not be the file's load, each with a fix
  */
 public record KeySample(
-        List<String> names, List<Long> requests, int distinct, String description, List<String> warnings, List<String> doubts) {
+        List<String> names,
+        List<Long> requests,
+        int distinct,
+        String description,
+        List<String> warnings,
+        List<String> doubts) {
     /** The maximum number of keys. */
     public static final int MAX_KEYS = 10_000;
 
@@ -61,7 +66,13 @@ public record KeySample(
                         + Counted.of(hottest.length, "most requested key") + ", and a sample of "
                         + Counted.of(names.size() - hottest.length, "key") + " gets all other requests");
             }
-            return new KeySample(names, List.copyOf(chosen.values()), counts.size(), counts.description(), warnings, counts.doubts());
+            return new KeySample(
+                    names,
+                    List.copyOf(chosen.values()),
+                    counts.size(),
+                    counts.description(),
+                    warnings,
+                    counts.doubts());
         }
         throw new MeasurementException("a key is longer than " + (MAX_BYTES >> 10) + " KiB");
     }

@@ -58,7 +58,9 @@ public record ComparisonSummary(Comparison comparison, StatusSymbols symbols) {
             lines.add(symbols.verdict(Verdict.INCONCLUSIVE)
                     + (comparison.isInterrupted()
                             ? "  the comparison was interrupted"
-                            : comparison.restsOnGuess() ? "  a time was guessed" : "  some runs had no verdict; `orrery sweep` shows why"));
+                            : comparison.restsOnGuess()
+                                    ? "  a time was guessed"
+                                    : "  some runs had no verdict; `orrery sweep` shows why"));
         }
         lines.add(symbols.strong(comparison.best().heading().toUpperCase(Locale.ROOT)) + "  "
                 + comparison.best().sentence());

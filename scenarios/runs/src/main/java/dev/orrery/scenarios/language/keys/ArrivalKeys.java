@@ -60,7 +60,8 @@ final class ArrivalKeys {
     private static final Shape<Values> LOG = Shape.<Values>of(
                     "arrival log",
                     "Requests read from a log, with the first request at time 0. A run replays at most the first "
-                            + Counted.of(ArrivalSample.MAX_REQUESTS, "request") + ", and cannot pass if it outlasts them. It also cannot pass if over 1% of the lines are unreadable.",
+                            + Counted.of(ArrivalSample.MAX_REQUESTS, "request")
+                            + ", and cannot pass if it outlasts them. It also cannot pass if over 1% of the lines are unreadable.",
                     "system: {name: load-balancer, options: {policy: hash}}\nworkload: {name: requests, arrivals: {…}}")
             .key(FILE)
             .key(FIELD)

@@ -92,7 +92,11 @@ final class InputFiles implements FileForm.Source {
     /** Records the keys that a sample lacks, if a threshold depends on them: it limits the load balance, or the scenario has a cache. */
     void checkSample(Scenario scenario) {
         boolean hasCache = scenario.workload().driver().cacheNanos() > 0
-                || !scenario.system().options().texts().getOrDefault("cache-size", "0").equals("0");
+                || !scenario.system()
+                        .options()
+                        .texts()
+                        .getOrDefault("cache-size", "0")
+                        .equals("0");
         boolean needsAllKeys = scenario.thresholds().stream()
                 .map(threshold -> threshold.metric().kind())
                 .anyMatch(kind -> hasCache || (kind.isBalance() && kind != MetricKind.OWNERSHIP_BALANCE));

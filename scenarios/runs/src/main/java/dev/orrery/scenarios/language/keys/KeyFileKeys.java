@@ -36,7 +36,7 @@ final class KeyFileKeys {
                                 + Counted.of(KeySample.MAX_KEYS, "key")
                                 + ". For a larger file it uses the most requested"
                                 + " keys and a sample of the others. With a sample, a limit on the load balance cannot pass, and"
- + " neither can any threshold of a scenario with a cache.",
+                                + " neither can any threshold of a scenario with a cache.",
                         "workload: {name: register, keys: {…}}")
                 .key(FILE)
                 .key(FIELD)

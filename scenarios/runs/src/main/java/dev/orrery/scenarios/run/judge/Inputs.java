@@ -91,13 +91,16 @@ public final class Inputs {
     /** Returns the first time that the scenario lacks; empty if the run guessed none. */
     public static Optional<Guess> guessedTime(PlayedRun played) {
         return guessedTime(played.scenario())
-                .or(() -> played.system().participatingServices().stream()
-                        .filter(node -> !played.scenario().network().distances().isEmpty())
-                        .findFirst()
-                        .map(node -> new Guess(
-                                DISTANCES,
-                                "the distances to " + node
-                                        + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone")));
+                .or(
+                        () -> played.system().participatingServices().stream()
+                                .filter(node ->
+                                        !played.scenario().network().distances().isEmpty())
+                                .findFirst()
+                                .map(
+                                        node -> new Guess(
+                                                DISTANCES,
+                                                "the distances to " + node
+                                                        + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone")));
     }
 
     /** Returns the first time that every run of a scenario has to guess; empty if there is none. */
