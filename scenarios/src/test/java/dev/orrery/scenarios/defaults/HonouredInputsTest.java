@@ -43,6 +43,14 @@ final class HonouredInputsTest {
         assertEquals(List.of(), warnings(run));
     }
 
+    @ParameterizedTest
+    @CsvSource({"200ms, INCONCLUSIVE", "40ms, PASS"})
+    void limitNeedsOneDistanceForBothDirections(String back, Verdict verdict) {
+        String second = "network.distances.3={between: [eu, us], latency: " + back + "}";
+        assertEquals(verdict, verdict(REGIONS, "thresholds.op-latency.p99=< 900ms", ASIA, second));
+        assertEquals(Verdict.PASS, verdict(REGIONS, ASIA, second));
+    }
+
     @Test
     void safetyChecksNeedNoDistance() {
         assertEquals(Verdict.PASS, verdict(REGIONS));
@@ -86,6 +94,21 @@ final class HonouredInputsTest {
                 verdict,
                 verdict("system: primary-copy\nduration: 3s\nworkload: register\nthresholds: {writes-lost: " + limit
                         + "}"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            [[n1, n2, n3]]   | INCONCLUSIVE
+            [[n1, n2]]       | PASS
+            [[n1, n2], [n3]] | PASS
+            """)
+    void partitionNeedsTwoSides(String groups, Verdict verdict) {
+        assertEquals(verdict, verdict("""
+                system: {name: raft-kv, nodes: 3}
+                duration: 5s
+                workload: {name: register, rate: 20/s}
+                faults: [{partition: {shape: groups, groups: %s}, at: 1s, for: 1s}]
+                """.formatted(groups)));
     }
 
     private static Verdict verdict(String scenario, String... values) {

@@ -7,6 +7,7 @@ import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.MembershipFault;
+import dev.orrery.sim.fault.NetworkFault;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
@@ -19,6 +20,8 @@ import java.util.Optional;
 
 /** The inputs that a run could not honour, which prevent any pass, and the times that it had to guess, which prevent a threshold's pass. */
 public final class Inputs {
+    private static final String DISTANCES = "network.distances";
+
     /** A time that the scenario lacks, with the key that would supply it. */
     public record Guess(String key, String timeAndFix) {}
 
@@ -31,6 +34,9 @@ public final class Inputs {
             Fault fault = planned.fault();
             if (fault.action() instanceof MembershipFault.ReplaceNode && selectsSeveral(fault.target(), scenario)) {
                 lines.add("replace-node replaces only the first of its targets: write one fault for each server");
+            }
+            if (fault instanceof NetworkFault.Partition partition && hasOneSide(partition, scenario)) {
+                lines.add("a partition with all servers in one group separates nothing: write two groups");
             }
         }
         long needed = durationForThresholds(scenario);
@@ -61,6 +67,14 @@ public final class Inputs {
                 : 0;
     }
 
+    private static boolean hasOneSide(NetworkFault.Partition partition, Scenario scenario) {
+        return partition.groups().size() == 1
+                && scenario.system().nodes().stream()
+                        .allMatch(server -> partition.groups().getFirst().contains(server.name()))
+                && scenario.faults().faults().stream()
+                        .noneMatch(planned -> planned.fault().action() instanceof MembershipFault);
+    }
+
     private static boolean selectsSeveral(Target target, Scenario scenario) {
         String zone = target.zone();
         long candidates = target.nodes().isEmpty()
@@ -76,7 +90,21 @@ public final class Inputs {
 
     /** Returns the first time that the scenario lacks; empty if the run guessed none. */
     public static Optional<Guess> guessedTime(PlayedRun played) {
-        Scenario scenario = played.scenario();
+        return guessedTime(played.scenario())
+                .or(
+                        () -> played.system().participatingServices().stream()
+                                .filter(node ->
+                                        !played.scenario().network().distances().isEmpty())
+                                .findFirst()
+                                .map(
+                                        node -> new Guess(
+                                                DISTANCES,
+                                                "the distances to " + node
+                                                        + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone")));
+    }
+
+    /** Returns the first time that every run of a scenario has to guess; empty if there is none. */
+    public static Optional<Guess> guessedTime(Scenario scenario) {
         if (scenario.cpu().isEmpty()
                 && scenario.faults().faults().stream()
                         .anyMatch(planned ->
@@ -87,15 +115,12 @@ public final class Inputs {
         if (scenario.network().distances().isEmpty()) {
             return Optional.empty();
         }
-        return ZoneLinks.of(scenario).missing(scenario.network()).stream()
+        ZoneLinks links = ZoneLinks.of(scenario);
+        return links.missing(scenario.network()).stream()
                 .findFirst()
-                .map(pair -> "the distance between " + pair + ": add it to 'network.distances'")
-                .or(
-                        () -> played.system().participatingServices().stream()
-                                .findFirst()
-                                .map(
-                                        node -> "the distances to " + node
-                                                + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone"))
-                .map(distance -> new Guess("network.distances", distance));
+                .map(pair -> pair + ": add it to 'network.distances'")
+                .or(() -> links.contradicted(scenario.network())
+                        .map(pair -> pair + ", which has two values: keep one entry for both directions"))
+                .map(pairAndFix -> new Guess(DISTANCES, "the distance between " + pairAndFix));
     }
 }
