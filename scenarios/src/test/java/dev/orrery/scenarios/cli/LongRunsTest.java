@@ -110,6 +110,20 @@ final class LongRunsTest {
         assertEquals(38_000_000_000L, late.at("/first/a/t").asLong());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"2s", "10s"})
+    void eachLineOfATraceCountsAsOneEvent(String duration) throws IOException {
+        orrery("run", scenario(duration, "1s"), "--trace", "--out", folder.toString());
+        Path run = folder.resolve("failover/0x1");
+        int withoutHeaderAndEnd = Files.readAllLines(run.resolve("trace.jsonl")).size() - 2;
+
+        assertEquals(
+                withoutHeaderAndEnd,
+                json("diff", run.toString(), run.toString(), "--json")
+                        .path("same")
+                        .asInt());
+    }
+
     @Test
     void traceWithoutItsStartIsNotComparedAsAWholeTrace() throws IOException {
         String scenario = scenario("3s", "1s");
