@@ -82,7 +82,7 @@ public final class RunPair {
         Path kept = folder.resolve(RunFolder.TRACE);
         if (Files.isRegularFile(folder.resolve(RunFolder.RESULT))
                 && Files.isRegularFile(kept)
-                && TraceFile.hasStart(kept)) {
+                && TraceFile.isWhole(kept)) {
             return new Side(ComparedRun.of(SavedRun.result(folder)), kept);
         }
         RunArgument argument = RunArgument.read(word, null);

@@ -125,6 +125,17 @@ final class LongRunsTest {
     }
 
     @Test
+    void traceWithoutItsEndIsNotComparedAsAWholeTrace() throws IOException {
+        String scenario = scenario("3s", "1s");
+        orrery("run", scenario, "--trace", "--out", folder.toString());
+        Path run = folder.resolve("failover/0x1");
+        Path trace = run.resolve("trace.jsonl");
+        Files.write(trace, Files.readAllLines(trace).subList(0, 5000));
+
+        assertEquals(0, orrery("diff", run.toString(), scenario).exitCode());
+    }
+
+    @Test
     void traceWithoutItsStartIsNotComparedAsAWholeTrace() throws IOException {
         String scenario = scenario("3s", "1s");
         orrery("run", scenario, "--trace", "--out", folder.toString());

@@ -97,7 +97,7 @@ public record TraceFile(
     }
 
     /** Returns whether a trace has the run's first event. A long failed run stores only its last events. */
-    public static boolean hasStart(Path path) throws IOException {
+    private static boolean hasStart(Path path) throws IOException {
         try (BufferedReader in = Files.newBufferedReader(path, StandardCharsets.ISO_8859_1)) {
             return in.lines().skip(1).limit(1).noneMatch(line -> line.contains(TraceComparison.OMITTED));
         }
