@@ -63,9 +63,33 @@ final class LongRunsTest {
         JsonNode brief = json("explain", scenario("15s", "5s"), "--json");
         JsonNode longer = json("explain", scenario("120s", "5s"), "--json");
 
-        assertTrue(longer.at("/cone/from").asLong() > 10_000_000_000L);
+        assertEquals(brief.path("cone"), longer.path("cone"));
         assertEquals(3, brief.at("/waited/0/requests").size());
         assertEquals(brief.path("waited"), longer.path("waited"));
+    }
+
+    @Test
+    void longerDurationDoesNotChangeTheProbabilityOfAnOutage() throws IOException {
+        List<JsonNode> likelihoods = new ArrayList<>();
+        for (String duration : List.of("12s", "120s")) {
+            String limit = "thresholds.unavailable=< 150ms";
+            likelihoods.add(
+                    json("explain", scenario(duration, "5s"), "--set", limit, "--points=4", "--tries=1", "--json")
+                            .path("likelihood"));
+        }
+
+        assertEquals(likelihoods.get(0), likelihoods.get(1));
+        assertTrue(likelihoods.get(1).path("horizon").asLong() < 12_000_000_000L);
+        assertTrue(likelihoods.get(1).at("/points/1/t").asLong() > 0);
+    }
+
+    @Test
+    void everyPointOfALongRunHasItsTime() throws IOException {
+        String limit = "thresholds.op-latency.p99=< 1us";
+        JsonNode points = json("explain", scenario("120s", "5s"), "--set", limit, "--points=7", "--tries=1", "--json")
+                .at("/likelihood/points");
+
+        assertEquals(20e9, points.at("/1/t").asDouble(), 3e9);
     }
 
     @Test

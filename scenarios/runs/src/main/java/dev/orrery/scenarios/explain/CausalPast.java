@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /**
  * The events that may have influenced an event: all that happened before it, by Lamport's definition. They are connected to it
@@ -22,8 +21,7 @@ import java.util.regex.Pattern;
  * @param nodes the number of nodes with such events
  * @param messages the number of messages among them, by kind
  * @param chain the causes that led to the event, from the earliest to the event itself
- * @param landmarks all faults, those crashes, restarts and changes of role that may have had an influence, and the last messages from the nodes
- *     that a violation names; only the last {@value #MAX_LANDMARKS}
+ * @param landmarks all faults, and those crashes, restarts and changes of role that may have had an influence; only the last {@value #MAX_LANDMARKS}
  * @param leftOut the number of earlier landmarks that are omitted
  * @param from the virtual time in nanoseconds before which no events were kept; 0 if all were
  */
@@ -76,10 +74,18 @@ public record CausalPast(
         return of(trace, trace.kind(apex) == TraceKind.VIOLATION ? apex : trace.last(), operations);
     }
 
+    /** Returns the causal past of the last event up to a virtual time in nanoseconds. */
+    static CausalPast until(Trace trace, long time) {
+        long apex = trace.last();
+        while (apex > trace.first() && trace.time(apex) > time) {
+            apex--;
+        }
+        return of(trace, apex, List.of());
+    }
+
     private static CausalPast of(Trace trace, long apex, List<Integer> operations) {
         List<Long> found = found(trace, apex, operations);
         BitSet inside = influences(trace, apex, found);
-        Set<Long> named = messagesOfNamed(trace, apex);
         Map<String, Integer> messages = new TreeMap<>();
         Set<String> nodes = new TreeSet<>();
         List<Event> landmarks = new ArrayList<>();
@@ -91,7 +97,7 @@ public record CausalPast(
             if (influence && trace.kind(event) == TraceKind.SEND) {
                 messages.merge(trace.sends(event), 1, Integer::sum);
             }
-            if (isLandmark(trace, event, influence) || named.contains(event)) {
+            if (isLandmark(trace, event, influence)) {
                 landmarks.add(event(trace, event));
             }
         }
@@ -105,28 +111,6 @@ public record CausalPast(
                 landmarks.subList(leftOut, landmarks.size()),
                 leftOut,
                 trace.from());
-    }
-
-    /**
-     * Returns the last messages that the node with the violation received from each node that the violation names. They are part of its cause
-     * even if another message revealed it, such as a late write that the next one overwrites.
-     */
-    private static Set<Long> messagesOfNamed(Trace trace, long apex) {
-        Map<String, Long> last = new TreeMap<>();
-        if (trace.kind(apex) == TraceKind.VIOLATION && trace.cause(apex) >= trace.first()) {
-            String node = trace.node(trace.cause(apex));
-            String violation = trace.words(apex);
-            for (long event = trace.first(); event < apex; event++) {
-                if (trace.kind(event) == TraceKind.RECV && trace.node(event).equals(node)) {
-                    last.put(trace.peer(event), event);
-                }
-            }
-            last.keySet()
-                    .removeIf(peer -> !Pattern.compile("\\b" + Pattern.quote(peer) + "\\b")
-                            .matcher(violation)
-                            .find());
-        }
-        return new TreeSet<>(last.values());
     }
 
     /**

@@ -48,7 +48,7 @@ public record Explanation(
                 run.result(),
                 null,
                 meaning,
-                CausalPast.ofViolation(run.trace(), List.of()),
+                slow.past(),
                 slow,
                 null,
                 null,

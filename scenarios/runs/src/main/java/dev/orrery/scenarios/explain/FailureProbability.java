@@ -9,9 +9,11 @@ import dev.orrery.reports.document.Keys;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.run.observe.RunOptions.Reseeding;
+import dev.orrery.sim.Observer;
+import dev.orrery.sim.Simulation;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.trace.TraceStep;
+import dev.orrery.sim.trace.Trace;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -83,21 +85,45 @@ public record FailureProbability(
      * @param violated the number of the event at which the run failed, or of its last one
      * @param count the number of points, at least 2
      * @param tries the number of runs for each
+     * @param focus the keys and values to show in the description of the decisive event
      */
     static FailureProbability of(
-            Scenario executed, long violated, int count, int tries, Timeline timeline, RunVariations variations) {
-        return new Estimator(executed, tries, timeline, variations).estimate(violated, count);
+            Scenario executed,
+            long violated,
+            int count,
+            int tries,
+            ExplainedRun recorded,
+            Focus focus,
+            RunVariations variations) {
+        return new Estimator(executed, tries, recorded, focus, variations).estimate(violated, count);
+    }
+
+    /** The virtual time of the last handler up to an event, in nanoseconds. */
+    private static final class StepTime implements Observer {
+        private final long event;
+        private long at;
+
+        StepTime(long event) {
+            this.event = event;
+        }
+
+        @Override
+        public void enters(Simulation simulation) {
+            simulation.onSteps((step, node) -> at = step <= event ? simulation.now() : at);
+        }
     }
 
     private static final class Estimator {
-        private final Timeline timeline;
+        private final ExplainedRun recorded;
+        private final Focus focus;
         private final Scenario executed;
         private final int tries;
         private final RunVariations variations;
         private final TreeMap<Long, Point> known = new TreeMap<>();
 
-        Estimator(Scenario executed, int tries, Timeline timeline, RunVariations variations) {
-            this.timeline = timeline;
+        Estimator(Scenario executed, int tries, ExplainedRun recorded, Focus focus, RunVariations variations) {
+            this.recorded = recorded;
+            this.focus = focus;
             this.executed = executed;
             this.tries = tries;
             this.variations = variations;
@@ -117,12 +143,14 @@ public record FailureProbability(
         }
 
         private Point measure(long event) {
+            StepTime time = new StepTime(event);
             int failing = 0;
             for (int number = 1; number <= tries; number++) {
                 Seed seed = new Seed(Mix.combine(variations.seed().value(), number));
-                failing += variations.fails(executed, RunOptions.LEAN.reseeding(new Reseeding(event, seed))) ? 1 : 0;
+                RunOptions options = RunOptions.LEAN.reseeding(new Reseeding(event, seed));
+                failing += variations.fails(executed, number == 1 ? options.observer(time) : options) ? 1 : 0;
             }
-            return new Point(event, timeline.upTo(event).map(TraceStep::at).orElse(0L), failing);
+            return new Point(event, time.at, failing);
         }
 
         /** Finds the event by bisection between the last point at which some run passed and the next point. */
@@ -143,12 +171,16 @@ public record FailureProbability(
                     failing = middle;
                 }
             }
-            return new Turn(failing, passing.failing(), words(failing.event()));
+            return new Turn(failing, passing.failing(), words(failing));
         }
 
-        private String words(long number) {
-            return timeline.upTo(number)
-                    .filter(step -> step.number() == number)
+        private String words(Point point) {
+            Trace trace = recorded.readUntil(point.at(), (events, event) -> {});
+            Timeline timeline = new Timeline(trace.steps(), List.of(), null, focus, trace.from());
+            return timeline.all().stream()
+                    .filter(step ->
+                            step.number() == point.event() && !step.node().isEmpty())
+                    .reduce((earlier, later) -> later)
                     .map(step -> String.join("; ", new StepText(timeline).phrases(List.of(step), Timeline.WIDTH)))
                     .orElse("a step without a recorded effect");
         }

@@ -50,6 +50,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
 
     private static final long MILLI = 1_000_000;
     private static final String FAULTS = "necessary faults";
+    private static final String PROBABILITY = "failure probability";
 
     /** The analyses of an explanation. Each level includes the previous level. */
     public enum Depth {
@@ -165,7 +166,9 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 CausalPast.ofViolation(trace, verdict.operations()),
                 null,
                 measured == null ? ablation : measured,
-                hasProgramFailed || depth == Depth.FACTS ? null : probability(executed, step, timeline, variations),
+                hasProgramFailed || depth == Depth.FACTS
+                        ? null
+                        : probability(executed, step, recorded, timeline.focus(), variations),
                 variations.runs() + 1,
                 timeline,
                 variations.skipped(),
@@ -173,10 +176,25 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
     }
 
     private @Nullable FailureProbability probability(
-            Scenario executed, long step, Timeline timeline, RunVariations variations) {
+            Scenario executed, long step, ExplainedRun recorded, Focus focus, RunVariations variations) {
         return variations.within(
-                "failure probability",
-                () -> FailureProbability.of(executed, step, points, tries, timeline, variations));
+                PROBABILITY, () -> FailureProbability.of(executed, step, points, tries, recorded, focus, variations));
+    }
+
+    /** Measures the probability of missing a limit. The tries end soon after its period, however long the run is. */
+    private @Nullable FailureProbability probability(Threshold limit, ExplainedRun recorded, RunVariations variations) {
+        return variations.within(PROBABILITY, () -> {
+            Scenario executed = withThresholds(recorded.run().executedScenario(), List.of(limit));
+            FinishedRun start = measuredStart(recorded.run(), List.of(limit), executed.duration(), variations);
+            return FailureProbability.of(
+                    executed.withDuration(start.executedScenario().duration()),
+                    start.result().extent().events(),
+                    points,
+                    tries,
+                    recorded,
+                    new Focus(List.of(), "", List.of()),
+                    variations);
+        });
     }
 
     /** Explains missed thresholds by their values without each fault, and the first threshold by the requests that waited. */
@@ -187,42 +205,37 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 limits.stream().map(limit -> duringTheOutage(limit, run)).toList();
         RunVariations variations = new RunVariations(
                 missed.get(0).metric().label(), result.source().seed(), progress);
-        Focus none = new Focus(List.of(), "", List.of());
         int faults = result.plan().steps().size();
         Ablation ablation = variations.within(FAULTS, () -> {
-            FinishedRun start = measuredStart(run, missed, variations);
+            FinishedRun start =
+                    measuredStart(run, missed, run.executedScenario().duration() / 2, variations);
             long events = start.result().extent().events();
             boolean quick = faults < 2 || faults * (faults + 1L) / 2 * events <= MAX_REPEATED_EVENTS;
             return Ablation.of(withThresholds(withRemovableFaults(run, start, variations), missed), variations, quick);
         });
+        SlowOperations slow = SlowOperations.of(ThresholdEvidence.of(missed.get(0), run, ablation), recorded);
         return new Explanation(
                 signature,
                 result,
                 null,
                 "",
-                CausalPast.ofViolation(run.trace(), List.of()),
-                SlowOperations.of(ThresholdEvidence.of(missed.get(0), run, ablation), recorded),
+                slow.past(),
+                slow,
                 ablation,
-                depth == Depth.THRESHOLD_ESTIMATES
-                        ? probability(
-                                withThresholds(run.executedScenario(), missed),
-                                result.extent().events(),
-                                new Timeline(
-                                        run.trace().steps(),
-                                        List.of(),
-                                        null,
-                                        none,
-                                        run.trace().from()),
-                                variations)
-                        : null,
+                depth == Depth.THRESHOLD_ESTIMATES ? probability(missed.get(0), recorded, variations) : null,
                 variations.runs() + 1,
                 null,
                 variations.skipped(),
                 LogExcerpt.explains(result) ? LogExcerpt.of(run.log()) : List.of());
     }
 
-    /** Returns a rerun that ends soon after the period of the limits, if it is much shorter and still fails. Otherwise, returns the run. */
-    private static FinishedRun measuredStart(FinishedRun run, List<Threshold> limits, RunVariations variations) {
+    /**
+     * Returns a rerun that ends soon after the period of the limits, if it still fails. Otherwise, returns the run.
+     *
+     * @param maxDuration the duration of the longest useful rerun, in virtual nanoseconds
+     */
+    private static FinishedRun measuredStart(
+            FinishedRun run, List<Threshold> limits, long maxDuration, RunVariations variations) {
         Scenario executed = withThresholds(run.executedScenario(), limits);
         long until = limits.stream()
                 .mapToLong(limit -> limit.metric().part().until())
@@ -230,7 +243,7 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                 .orElseThrow();
         // The last requests of the period must have time to complete.
         long extension = Math.max(MIN_EXTENSION, executed.workload().timeout());
-        if (until > executed.duration() / 2 - extension) {
+        if (until > maxDuration - extension) {
             return run;
         }
         FinishedRun start = variations.run(executed.withDuration(until + extension), RunOptions.LEAN.keepGoing(true));

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param outage the total or partial outage in which they waited; null if there was none
  * @param operations the slowest operations, the slowest first
  * @param events the faults, crashes, restarts and elections around it, in the order of time
+ * @param past the events that may have influenced the end of the outage, or else the end of the last operation
  */
-public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, List<Event> events) {
+public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, List<Event> events, CausalPast past) {
     static final int MAX_OPERATIONS = 3;
 
     /** The maximum number of requests that are listed for an operation: the first ones and the last. */
@@ -108,7 +109,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                 .toList();
         List<Event> events = new ArrayList<>();
         long until = Math.max(choice.to(), lastEnd(choice.operations(), run));
-        recorded.readUntil(until, (trace, event) -> {
+        Trace read = recorded.readUntil(until, (trace, event) -> {
             waits.forEach(wait -> wait.read(trace, event));
             long time = trace.time(event);
             if (time < choice.from()
@@ -120,7 +121,8 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
         return new SlowOperations(
                 choice.outage(),
                 waits.stream().map(Wait::describe).toList(),
-                events.subList(Math.max(0, events.size() - MAX_EVENTS), events.size()));
+                events.subList(Math.max(0, events.size() - MAX_EVENTS), events.size()),
+                until == 0 ? CausalPast.until(run.trace(), Long.MAX_VALUE) : CausalPast.until(read, choice.to()));
     }
 
     private static List<Operation> slowest(Stream<Operation> operations, FinishedRun run) {

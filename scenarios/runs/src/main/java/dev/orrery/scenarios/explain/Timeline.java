@@ -180,11 +180,4 @@ public record Timeline(
                 step.node().isEmpty() ? "" : step.number(),
                 Durations.brief(step.at()));
     }
-
-    /** Returns the last recorded step of a node up to a step number. A step without any effect is not recorded. */
-    Optional<TraceStep> upTo(long number) {
-        return all.stream()
-                .filter(step -> step.number() <= number && !step.node().isEmpty())
-                .reduce((earlier, later) -> later);
-    }
 }
