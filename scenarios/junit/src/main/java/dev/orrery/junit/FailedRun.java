@@ -110,8 +110,13 @@ final class FailedRun {
         } else if (hasTimeToShrink(result.extent().wallNanos())) {
             Subject withOrigin =
                     Subject.of(subject.scenario(), SavedCase.inheriting(subject.scenario(), origin.savedCase()));
-            Optional<ShrinkResult> shrunk =
-                    Shrinker.shrink(withOrigin, seed, Shrinker.DEFAULT_MAX_RUNS, limited(thread, shrinkNanos));
+            Optional<ShrinkResult> shrunk = Shrinker.shrink(
+                    withOrigin,
+                    seed,
+                    Shrinker.DEFAULT_MAX_RUNS,
+                    thread,
+                    limited(Progress.NONE, shrinkNanos)::isCancelled,
+                    (dimension, soFar) -> {});
             if (shrunk.isPresent()) {
                 describe(shrunk.get(), thread);
                 files.ofCase(shrunk.get(), origin.searched()).forEach(this::add);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,8 +64,13 @@ public record MutantSearch(
 
     private @Nullable ShrinkResult shrunk(CampaignResult.Failure failure, Progress progress) {
         int maxRuns = shrink ? Shrinker.DEFAULT_MAX_RUNS : QUICK_MAX_RUNS;
-        Optional<ShrinkResult> shrunk = Shrinker.shrink(
-                failure.subject(), failure.seed(), maxRuns, Progress.NONE.cancelledWhen(progress::isCancelled));
+        Optional<ShrinkResult> shrunk;
+        try {
+            shrunk = Shrinker.shrink(
+                    failure.subject(), failure.seed(), maxRuns, Progress.NONE.cancelledWhen(progress::isCancelled));
+        } catch (CancellationException interrupted) {
+            return null;
+        }
         // A smaller case may fail for another reason, such as too few servers.
         return shrunk.filter(small ->
                         correct || !Campaign.failsWithoutBug(small.subject().scenario(), small.seed()))

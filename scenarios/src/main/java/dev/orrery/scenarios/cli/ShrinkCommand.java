@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,7 +46,7 @@ import picocli.CommandLine.Parameters;
             " 0:shrunk, or already minimal",
             " 2:the command line or the scenario is invalid, or a file cannot be written",
             " 3:the run does not fail, so there is nothing to shrink",
-            "130:interrupted; the smallest case so far is written"
+            "130:interrupted; the smallest case so far is written, unless its run takes too long"
         },
         footer = {
             "%nExamples:%n",
@@ -99,11 +100,20 @@ final class ShrinkCommand extends Subcommand {
         CommandOutput output = outputOptions.of(json);
         try (Interruption interruption = Interruption.watch()) {
             ProgressDisplay display = new ProgressDisplay(output.err(), !output.isDetailed(), Terminal.isError());
-            Progress progress =
-                    interruption.cancelling(display.ofSearch("runs")).cancelledWhen(budget.begin());
-            Optional<ShrinkResult> shrunk = Shrinker.shrink(
-                    argument.subject(), argument.seed(), budget.runs(), progress, display::showReduction);
-            display.end();
+            Progress progress = interruption.cancelling(display.ofSearch("runs"));
+            Optional<ShrinkResult> shrunk;
+            try (display) {
+                shrunk = Shrinker.shrink(
+                        argument.subject(),
+                        argument.seed(),
+                        budget.runs(),
+                        progress,
+                        budget.begin(),
+                        display::showReduction);
+            } catch (CancellationException interrupted) {
+                report("interrupted before a smaller case was confirmed, so nothing was written");
+                return ExitCode.INTERRUPTED;
+            }
             String name = argument.subject().scenario().name();
             if (shrunk.isEmpty()) {
                 report("nothing to shrink: " + name + " with seed "

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
 /**
@@ -122,6 +123,8 @@ public record FailureFolders(ScenarioArgument argument, Path base, Progress prog
                             .ifPresent(saved);
                 }
             }
+        } catch (CancellationException interrupted) {
+            // The cases so far are saved, and the sweep reports the interruption.
         } catch (IOException failed) {
             throw FolderException.of("save a failure in", directory, failed);
         }

@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
@@ -10,6 +11,7 @@ import dev.orrery.scenarios.explain.RunExplainer;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -90,6 +94,22 @@ final class LongRunsTest {
                 .at("/likelihood/points");
 
         assertEquals(20e9, points.at("/1/t").asDouble(), 3e9);
+    }
+
+    @Test
+    void cancellationStopsTheFirstRunOfExplainAndShrink() {
+        String text = FAILOVER.formatted("1h", "5s");
+        Subject subject = Subject.of(
+                Objects.requireNonNull(ScenarioReader.read("long.yaml", text).scenario()), text);
+        AtomicInteger reports = new AtomicInteger();
+        Progress counting = (done, total) -> reports.incrementAndGet();
+        Progress progress = counting.cancelledWhen(() -> reports.get() >= 3);
+        RunExplainer explainer = new RunExplainer(2, 1, RunExplainer.Depth.FACTS, Progress.NONE);
+
+        assertThrows(CancellationException.class, () -> explainer.explain(subject, new Seed(1), false, progress));
+        assertEquals(3, reports.getAndSet(0));
+        assertThrows(CancellationException.class, () -> Shrinker.shrink(subject, new Seed(1), 10, progress));
+        assertEquals(3, reports.get());
     }
 
     @Test

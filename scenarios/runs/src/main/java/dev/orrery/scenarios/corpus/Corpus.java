@@ -48,6 +48,7 @@ public final class Corpus {
      * @param maxRuns the maximum number of runs
      * @param progress receives the number of runs; if it cancels, the smallest case so far is saved
      * @return the file; empty if the run does not fail
+     * @throws java.util.concurrent.CancellationException if the progress cancels before there is a case
      * @throws FolderException if the file cannot be written
      */
     public Optional<Path> save(Subject subject, Seed seed, int maxRuns, Progress progress) throws FolderException {

@@ -24,6 +24,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,25 @@ final class ShrinkerTest {
                         .after()
                         .servers()
                 > 3);
+    }
+
+    @Test
+    void searchThatIsCancelledAtAnyMomentKeepsAFailingCase() {
+        for (int moment = 1; moment < 200; moment += 13) {
+            AtomicInteger left = new AtomicInteger(moment);
+            ShrinkResult shrunk = Shrinker.shrink(
+                            Brittle.subject("all-of-it"),
+                            SEED,
+                            2_000,
+                            Progress.NONE,
+                            () -> left.decrementAndGet() < 0,
+                            (dimension, soFar) -> {})
+                    .orElseThrow();
+
+            assertFalse(shrunk.atFixedPoint(), "moment " + moment);
+            assertEquals(
+                    Optional.of(shrunk.signature()), Signature.of(shrunk.run().result()), "moment " + moment);
+        }
     }
 
     private static Subject slowToRecover(String wiped) {
