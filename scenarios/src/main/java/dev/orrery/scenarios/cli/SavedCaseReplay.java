@@ -17,6 +17,7 @@ import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.rerun.ReplayReport;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +55,8 @@ record SavedCaseReplay(
                 String reason = String.valueOf(noCase.getMessage());
                 report.add(name(file), Verdict.INCONCLUSIVE, Outcome.NO_LONGER_APPLIES, reason);
                 if (!output.json()) {
-                    output.print(List.of(output.symbols().unknown() + " " + name(file) + "  " + reason));
+                    output.print(List.of(output.symbols().unknown() + " "
+                            + ControlCharacters.escapeInLines(name(file) + "  " + reason)));
                 }
             }
         }
@@ -92,7 +94,8 @@ record SavedCaseReplay(
             return;
         }
         List<String> lines = new ArrayList<>();
-        lines.add(output.symbols().of(verdict) + " " + name + "  " + RunWording.savedCase(replay.outcome(), check));
+        lines.add(output.symbols().of(verdict) + " " + ControlCharacters.escape(name) + "  "
+                + RunWording.savedCase(replay.outcome(), check));
         replay.reason().replace("; ", "\n").lines().forEach(line -> lines.add("      " + line));
         if (subject != null && replay.similar() != null) {
             lines.add("      " + save(name, SavedCase.inheriting(replay.similar(), subject.text())));
@@ -107,7 +110,7 @@ record SavedCaseReplay(
             OutputFile.write(file, OutputKind.CASE, failing);
             return "to save it as a case: " + Reproduction.typed("shrink", file.toString());
         } catch (FolderException failed) {
-            return String.valueOf(failed.getMessage());
+            return ControlCharacters.escapeInLines(String.valueOf(failed.getMessage()));
         }
     }
 }

@@ -17,6 +17,7 @@ import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.scenarios.sweep.JUnitReport;
 import dev.orrery.scenarios.sweep.JUnitReport.TestCase;
+import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -86,10 +87,10 @@ record Suite(
                         : attempt(step, scenario, isAlone || output.verbose() ? output : output.silent());
                 all.add(ended);
                 if (!isAlone) {
-                    output.printDetail(
-                            TextLayout.INDENT + output.symbols().of(ended.test().verdict()) + " "
-                                    + TextLayout.padded(scenario.folder(), width) + "  "
-                                    + ended.test().message());
+                    output.printDetail(TextLayout.INDENT
+                            + output.symbols().of(ended.test().verdict()) + " "
+                            + TextLayout.padded(scenario.folder(), width) + "  "
+                            + ControlCharacters.escapeInLines(ended.test().message()));
                 }
             }
             writeJUnit(all.stream().map(Ended::test).toList());

@@ -287,7 +287,7 @@ final class SweepCommand extends Subcommand {
                         .limit(output.verbose() ? Long.MAX_VALUE : 1)
                         .forEach(run -> output.printPath("run", run));
             } catch (NotDeterministicException different) {
-                report(output.symbols().failure("NOT DETERMINISTIC") + "  " + different.getMessage());
+                report("NOT DETERMINISTIC  " + different.getMessage());
                 return Suite.Ended.withError(
                         ExitCode.NOT_DETERMINISTIC, argument, "not deterministic: " + different.getMessage());
             }

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.output.Terminal;
 import dev.orrery.scenarios.language.UnknownWord;
-import dev.orrery.sim.history.ControlCharacters;
 import java.io.PrintWriter;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ final class UsageErrorHandler implements IParameterExceptionHandler {
         CommandSpec command = error.getCommandLine().getCommandSpec();
         PrintWriter err = error.getCommandLine().getErr();
         String message = MAELSTROM.getOrDefault(firstWords(args), message(error));
-        Terminal.printFitted("error: " + ControlCharacters.escapeInLines(message), err);
+        Terminal.printFitted("error: " + message, err);
         err.println("try: " + command.qualifiedName() + " --help");
         err.flush();
         return command.exitCodeOnInvalidInput();

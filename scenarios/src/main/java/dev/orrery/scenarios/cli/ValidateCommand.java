@@ -11,6 +11,7 @@ import dev.orrery.scenarios.language.SourceText;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.source.ProblemsJson;
 import dev.orrery.scenarios.source.ScenarioText;
+import dev.orrery.sim.history.ControlCharacters;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -77,7 +78,7 @@ final class ValidateCommand extends Subcommand {
         if (json) {
             out.print(ProblemsJson.of(problems));
         } else {
-            good.forEach(out::println);
+            good.stream().map(ControlCharacters::escapeInLines).forEach(out::println);
             Terminal.printFitted(new ProblemReport(sources, problems).text(), out);
         }
 

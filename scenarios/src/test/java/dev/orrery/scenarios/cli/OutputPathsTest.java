@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the paths that scripts use: a repeated output, standard output, and {@code latest} without symbolic links. */
@@ -55,6 +56,34 @@ final class OutputPathsTest {
                         .matches("(?s).*note: replaced (the earlier result in )?"
                                 + Pattern.quote(directory.resolve("out") + "\n")),
                 outcome::err);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"PLAY", "PLAY_SITE", "VIEW"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a file name cannot contain control characters")
+    @Tag("slow")
+    void printedPathsAreEscaped(WritingCommand command) throws IOException {
+        Path red = Files.createDirectory(directory.resolve("a\u001b[31m"));
+        command.prepare(red);
+        // The second command says that it replaces the output, or why it does not.
+        for (int i = 0; i < 2; i++) {
+            Outcome outcome = orrery(command.words(red, red.resolve(command.input)));
+            assertFalse((outcome.out() + outcome.err()).contains("\u001b"), outcome::toString);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run", "validate", "replay", "sweep", "check"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a file name cannot contain control characters")
+    void pathOfAnInvalidFileIsEscaped(String command) throws IOException {
+        Path file = Files.writeString(directory.resolve("a\u001b[31m.yaml"), "nme: typo\n");
+        Outcome outcome = orrery(command, file.toString());
+        String printed = outcome.out() + outcome.err();
+
+        assertTrue(printed.contains("a\\u001b[31m"), printed);
+        assertFalse(printed.contains("\u001b"), printed);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.orrery.reports.text;
 
+import dev.orrery.sim.history.ControlCharacters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -32,9 +33,9 @@ public final class TextLayout {
         return text + " ".repeat(Math.max(0, width - text.length()));
     }
 
-    /** Returns the line of a named value; the values of several fields are aligned. */
+    /** Returns the line of a named value; the values of several fields are aligned. Control characters are escaped, so the value can have no colours. */
     public static String field(String name, String value) {
-        return INDENT + padded(name, FIELD_COLUMN - 1) + " " + value;
+        return INDENT + padded(name, FIELD_COLUMN - 1) + " " + ControlCharacters.escapeInLines(value);
     }
 
     /** Adds a field with several values, each on its own line. */

@@ -117,8 +117,8 @@ public record AssessmentSummary(Assessment assessment, Function<Finding, String>
 
     private void addMitigation(List<String> lines, Mitigation mitigation, AssessmentText text) {
         lines.add("");
-        lines.add(TextLayout.field(
-                "mitigation", symbols.strong(mitigation.remedy().words())));
+        lines.add(TextLayout.field("mitigation", "")
+                + symbols.strong(mitigation.remedy().words()));
         TextLayout.addField(lines, "  better", sentences(mitigation.effects(true), text));
         List<String> costs = sentences(mitigation.effects(false), text);
         TextLayout.addField(lines, "  worse", costs.isEmpty() ? List.of(text.noCost()) : costs);

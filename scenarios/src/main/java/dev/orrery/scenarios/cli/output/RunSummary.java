@@ -11,6 +11,7 @@ import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
 import java.util.ArrayList;
@@ -134,7 +135,7 @@ final class RunSummary {
                     + (outcome.verdict() == Verdict.FAIL ? ", after " + outcome.reason() : "");
         } else if (outcome.expected()) {
             return symbols.success(outcome.expect().equals(RunOutcome.PASS) ? "PASSED" : "EXPECTED FAILURE") + "  "
-                    + ifExpected;
+                    + ControlCharacters.escape(ifExpected);
         }
         return symbols.verdict(outcome.againstExpectation()) + "  " + outcome.reason();
     }

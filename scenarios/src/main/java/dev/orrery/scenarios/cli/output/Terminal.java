@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.text.TextLayout;
+import dev.orrery.sim.history.ControlCharacters;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -37,10 +38,12 @@ public final class Terminal {
         return Math.max(MIN_TEXT_WIDTH, Math.min(MAX_TEXT_WIDTH, columns()));
     }
 
-    /** Prints the lines of a text for people. Those that are longer than a line of the terminal are broken between words. */
+    /** Prints the lines of a text for people, with escaped control characters. Those that are longer than a line of the terminal are broken between words. */
     public static void printFitted(String text, PrintWriter writer) {
         int columns = columns();
-        text.lines().forEach(line -> TextLayout.fit(line, columns).forEach(writer::println));
+        ControlCharacters.escapeInLines(text.replace("\r\n", "\n"))
+                .lines()
+                .forEach(line -> TextLayout.fit(line, columns).forEach(writer::println));
         writer.flush();
     }
 
