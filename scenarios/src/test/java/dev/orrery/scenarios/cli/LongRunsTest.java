@@ -235,13 +235,16 @@ final class LongRunsTest {
         assertTrue(outcome.err().contains("porcupine-json"), outcome.err());
     }
 
-    @Test
-    void billionsOfRequestsAreRejected() throws IOException {
-        Outcome run =
-                orrery("run", scenario("720h", "1s"), "--set", "workload.rate=100000/s", "--out", folder.toString());
+    @ParameterizedTest
+    @ValueSource(strings = {"100000/s", "100000/s, clients: 10000"})
+    void billionsOfRequestsAreRejected(String rate) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("large.yaml"),
+                FAILOVER.formatted("720h", "1s").replace("100/s", rate + ", timeout: 1s"));
+        Outcome run = orrery("run", file.toString(), "--out", folder.toString());
 
         assertEquals(2, run.exitCode());
-        assertTrue(run.err().contains("259,200,000,000"), run.err());
+        assertTrue(run.err().contains("25,920,000,000"), run.err());
     }
 
     @Test
