@@ -2,10 +2,12 @@ package dev.orrery.scenarios.seeds;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.Progress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class ParallelRunsTest {
@@ -32,6 +34,26 @@ final class ParallelRunsTest {
         execute(runs);
         assertEquals(100, ended.size());
         assertEquals(Ending.COMPLETE, runs.ending());
+    }
+
+    @Test
+    void atMostOneThreadStartsForEachRun() {
+        AtomicInteger threads = new AtomicInteger();
+        // A thread copies this value from its creator.
+        InheritableThreadLocal<Integer> counter = new InheritableThreadLocal<>() {
+            @Override
+            protected Integer childValue(Integer parent) {
+                return threads.incrementAndGet();
+            }
+        };
+        counter.set(0);
+        try {
+            runs(4, Progress.NONE).execute(100, Long.MAX_VALUE, () -> {});
+        } finally {
+            counter.remove();
+        }
+        assertEquals(4, ended.size());
+        assertTrue(threads.get() >= 1 && threads.get() <= 4, threads::toString);
     }
 
     @Test

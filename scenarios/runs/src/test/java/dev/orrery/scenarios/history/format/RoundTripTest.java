@@ -20,6 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A history that is written in a format and read again has the same verdict. */
 @Tag("seeds")
@@ -39,6 +41,28 @@ final class RoundTripTest {
                 new ConcurrentClients(4, 60, Probability.percent(1)),
                 () -> AtomicRegister.ofFewValues(Operations.READ_WRITE_CAS, 4).withErrorAfter(30),
                 GENERAL_FORMATS);
+    }
+
+    /** A format without times is omitted, because a history can be legal without them. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void failingHistoryFailsInEveryWritableFormat(long seed) throws Exception {
+        History register = new ConcurrentClients(4, 60)
+                .run(AtomicRegister.ofUniqueValues(Operations.READ_WRITE, 0).withErrorAfter(30), seed);
+        History queue = new ConcurrentClients(1, 60).run(new AtomicQueue().withErrorAfter(20), seed);
+        assertEquals(CheckResult.Outcome.FAIL, outcome("cas-register", register));
+        assertEquals(CheckResult.Outcome.FAIL, outcome("queue", queue));
+
+        for (HistoryFormat format : HistoryFormat.values()) {
+            if (format.isWritable() && format.hasRealTime()) {
+                boolean isForCollections = format == HistoryFormat.FASTLIN_TEXT || format == HistoryFormat.POLYLIN_TEXT;
+                History read = format.read(written(format, isForCollections ? queue : register));
+                assertEquals(
+                        CheckResult.Outcome.FAIL,
+                        outcome(isForCollections ? "queue" : "cas-register", read),
+                        format.text());
+            }
+        }
     }
 
     @Test
