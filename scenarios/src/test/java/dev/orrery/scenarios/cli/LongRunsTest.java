@@ -2,6 +2,7 @@ package dev.orrery.scenarios.cli;
 
 import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
@@ -10,6 +11,7 @@ import dev.orrery.scenarios.explain.RunExplainer;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,9 +67,49 @@ final class LongRunsTest {
         JsonNode brief = json("explain", scenario("15s", "5s"), "--json");
         JsonNode longer = json("explain", scenario("120s", "5s"), "--json");
 
-        assertTrue(longer.at("/cone/from").asLong() > 10_000_000_000L);
+        assertEquals(brief.path("cone"), longer.path("cone"));
         assertEquals(3, brief.at("/waited/0/requests").size());
         assertEquals(brief.path("waited"), longer.path("waited"));
+    }
+
+    @Test
+    void longerDurationDoesNotChangeTheProbabilityOfAnOutage() throws IOException {
+        List<JsonNode> likelihoods = new ArrayList<>();
+        for (String duration : List.of("12s", "120s")) {
+            String limit = "thresholds.unavailable=< 150ms";
+            likelihoods.add(
+                    json("explain", scenario(duration, "5s"), "--set", limit, "--points=4", "--tries=1", "--json")
+                            .path("likelihood"));
+        }
+
+        assertEquals(likelihoods.get(0), likelihoods.get(1));
+        assertTrue(likelihoods.get(1).path("horizon").asLong() < 12_000_000_000L);
+        assertTrue(likelihoods.get(1).at("/points/1/t").asLong() > 0);
+    }
+
+    @Test
+    void everyPointOfALongRunHasItsTime() throws IOException {
+        String limit = "thresholds.op-latency.p99=< 1us";
+        JsonNode points = json("explain", scenario("120s", "5s"), "--set", limit, "--points=7", "--tries=1", "--json")
+                .at("/likelihood/points");
+
+        assertEquals(20e9, points.at("/1/t").asDouble(), 3e9);
+    }
+
+    @Test
+    void cancellationStopsTheFirstRunOfExplainAndShrink() {
+        String text = FAILOVER.formatted("1h", "5s");
+        Subject subject = Subject.of(
+                Objects.requireNonNull(ScenarioReader.read("long.yaml", text).scenario()), text);
+        AtomicInteger reports = new AtomicInteger();
+        Progress counting = (done, total) -> reports.incrementAndGet();
+        Progress progress = counting.cancelledWhen(() -> reports.get() >= 3);
+        RunExplainer explainer = new RunExplainer(2, 1, RunExplainer.Depth.FACTS, Progress.NONE);
+
+        assertThrows(CancellationException.class, () -> explainer.explain(subject, new Seed(1), false, progress));
+        assertEquals(3, reports.getAndSet(0));
+        assertThrows(CancellationException.class, () -> Shrinker.shrink(subject, new Seed(1), 10, progress));
+        assertEquals(3, reports.get());
     }
 
     @Test
@@ -108,6 +152,31 @@ final class LongRunsTest {
         JsonNode late = json("diff", scenario("40s", "38s"), scenario("40s", "39s"), "--json");
 
         assertEquals(38_000_000_000L, late.at("/first/a/t").asLong());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2s", "10s"})
+    void eachLineOfATraceCountsAsOneEvent(String duration) throws IOException {
+        orrery("run", scenario(duration, "1s"), "--trace", "--out", folder.toString());
+        Path run = folder.resolve("failover/0x1");
+        int withoutHeaderAndEnd = Files.readAllLines(run.resolve("trace.jsonl")).size() - 2;
+
+        assertEquals(
+                withoutHeaderAndEnd,
+                json("diff", run.toString(), run.toString(), "--json")
+                        .path("same")
+                        .asInt());
+    }
+
+    @Test
+    void traceWithoutItsEndIsNotComparedAsAWholeTrace() throws IOException {
+        String scenario = scenario("3s", "1s");
+        orrery("run", scenario, "--trace", "--out", folder.toString());
+        Path run = folder.resolve("failover/0x1");
+        Path trace = run.resolve("trace.jsonl");
+        Files.write(trace, Files.readAllLines(trace).subList(0, 5000));
+
+        assertEquals(0, orrery("diff", run.toString(), scenario).exitCode());
     }
 
     @Test
@@ -166,13 +235,16 @@ final class LongRunsTest {
         assertTrue(outcome.err().contains("porcupine-json"), outcome.err());
     }
 
-    @Test
-    void billionsOfRequestsAreRejected() throws IOException {
-        Outcome run =
-                orrery("run", scenario("720h", "1s"), "--set", "workload.rate=100000/s", "--out", folder.toString());
+    @ParameterizedTest
+    @ValueSource(strings = {"100000/s", "100000/s, clients: 10000"})
+    void billionsOfRequestsAreRejected(String rate) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("large.yaml"),
+                FAILOVER.formatted("720h", "1s").replace("100/s", rate + ", timeout: 1s"));
+        Outcome run = orrery("run", file.toString(), "--out", folder.toString());
 
         assertEquals(2, run.exitCode());
-        assertTrue(run.err().contains("259,200,000,000"), run.err());
+        assertTrue(run.err().contains("25,920,000,000"), run.err());
     }
 
     @Test
