@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,20 @@ public final class TextTable {
         int header = isLog ? sample.fieldsDirective() : findHeader(isName);
         hasHeader = header >= 0;
         first = hasHeader ? header : findFirstRow();
-        names = hasHeader ? trimmed(lines.get(first), 0) : List.of();
+        names = hasHeader ? namesIn(lines.get(first), firstRows()) : List.of();
+    }
+
+    /** Returns the cells of a header, up to the first gap that most rows do not reach. A note follows such a gap. */
+    private static List<String> namesIn(List<String> header, List<List<String>> rows) {
+        int end = IntStream.range(1, header.size())
+                .filter(gap -> header.get(gap).isEmpty() && isTrueOfMost(rows, row -> row.size() <= gap))
+                .findFirst()
+                .orElse(header.size());
+        return trimmed(header.subList(0, end), 0);
+    }
+
+    private static boolean isTrueOfMost(List<List<String>> rows, Predicate<List<String>> test) {
+        return !rows.isEmpty() && 2 * rows.stream().filter(test).count() >= rows.size();
     }
 
     /** Returns the cells of a line that may be the header, which can be a comment. */
@@ -96,7 +110,21 @@ public final class TextTable {
         return !hasNumber(start)
                 && !start.stream().skip(1).anyMatch("-"::equals)
                 && filled(cells) >= Math.min(2, usualWidth)
-                && (isContent(line) ? 2 * cells.size() >= usualWidth : cells.size() == usualWidth);
+                && (isContent(line) ? 2 * cells.size() >= usualWidth : cells.size() == usualWidth)
+                && !continuesColumn(line);
+    }
+
+    /** Returns whether a cell equals the cells above and below it, so that it is a value and not a name. */
+    private boolean continuesColumn(int line) {
+        if (line == 0 || line + 1 == lines.size() || lines.get(line).equals(lines.get(line - 1))) {
+            return false;
+        }
+        List<String> cells = lines.get(line);
+        return IntStream.range(0, cells.size())
+                .filter(column -> !cells.get(column).isEmpty())
+                .anyMatch(column -> Stream.of(lines.get(line - 1), lines.get(line + 1))
+                        .allMatch(other ->
+                                column < other.size() && other.get(column).equals(cells.get(column))));
     }
 
     /** Rows that spaces separate may have any length. */
@@ -150,10 +178,7 @@ public final class TextTable {
         if (RULE.matcher(line).matches()) {
             return null;
         }
-        List<String> cells = trimmed(delimiter.cells(line, rest), width());
-        if (cells.size() > width() && cells.size() <= lines.get(first).size()) {
-            cells = cells.subList(0, width());
-        }
+        List<String> cells = withoutNote(delimiter.cells(line, rest));
         // Concatenated files repeat their header.
         if (filled(cells) == 0 || cells.equals(names)) {
             return null;
@@ -164,12 +189,28 @@ public final class TextTable {
         return cells;
     }
 
+    /** Removes a note, which follows an empty cell or stands in the columns that the first line leaves empty. */
+    private List<String> withoutNote(List<String> cells) {
+        List<String> top = lines.get(first);
+        boolean hasNote = cells.size() > width()
+                && (cells.get(width()).isEmpty()
+                        || (trimmed(cells, 0).size() <= top.size()
+                                && trimmed(top, 0).size() <= width()));
+        return hasNote ? cells.subList(0, width()) : cells;
+    }
+
+    /** Rejects a line that is as wide as the table, unless it has only words and the rows have numbers. */
     private void rejectRowAboveHeader(int line) throws InvalidLineException {
-        List<String> cells = lines.get(line);
-        if (line < first && !sample.lines().get(line).startsWith("#") && filled(cells) == width() && hasNumber(cells)) {
+        List<String> cells = withoutNote(lines.get(line));
+        if (line < first
+                && isContent(line)
+                && !sample.lines().get(line).startsWith("#")
+                && filled(cells) == width()
+                && (hasNumber(cells) || (width() > 1 && isTrueOfMost(firstRows(), row -> !hasNumber(row))))) {
             throw new InvalidLineException(
                     line + 1L,
-                    "this looks like a row, but the header is on line " + firstLine() + "; move or remove this line");
+                    "this looks like a row, but the header is on line " + firstLine() + "; put a header on the"
+                            + " first line, or start a title with '# '");
         }
     }
 

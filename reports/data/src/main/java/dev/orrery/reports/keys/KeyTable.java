@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,6 +55,9 @@ final class KeyTable extends LineKeys {
         hasSpaces = delimiter == Delimiter.SPACES;
         width = table.width();
         hasHeader = !table.names().isEmpty();
+        if (hasHeader && width == 1) {
+            rejectKeysAboveHeading();
+        }
         boolean counted = hasSpaces
                 && sample.content().stream().anyMatch(line -> line.startsWith(" "))
                 && sample.content().stream()
@@ -67,6 +71,21 @@ final class KeyTable extends LineKeys {
         possibleRequests = fields.requests() == null && requests == MISSING
                 ? integersBesideDistinctKeys(table.firstRows())
                 : MISSING;
+    }
+
+    /** Rejects a list in which only spaces could tell a title from a key, but do not. */
+    private void rejectKeysAboveHeading() throws InvalidLineException {
+        Set<Boolean> spacesInKeys = table.firstRows().stream()
+                .map(row -> row.getFirst().contains(" "))
+                .collect(Collectors.toSet());
+        if (new Sample(table.titles())
+                .content().stream()
+                        .anyMatch(title -> spacesInKeys.contains(title.strip().contains(" ")))) {
+            throw new InvalidLineException(
+                    table.firstLine(),
+                    "this looks like a header, but the lines above it look like keys; to read every line as a key,"
+                            + " add --field line, or start a title with '# '");
+        }
     }
 
     /** Finds an unused column of integers in a table that has one row per key. Increasing integers are times or IDs. */
