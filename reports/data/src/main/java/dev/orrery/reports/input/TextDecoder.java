@@ -7,7 +7,8 @@ import java.util.regex.Pattern;
 
 /** The check that the content of a {@link TextStream} is text, with the line and column of an invalid byte. */
 public final class TextDecoder {
-    static final String HAS_NUL =
+    /** The message for a file with NUL bytes. */
+    public static final String HAS_NUL =
             "this file has NUL bytes, so it is not UTF-8 text; extract an archive, save a spreadsheet as CSV,"
                     + " convert UTF-16 to UTF-8, or remove stray NUL bytes with tr -d '\\000'";
 
@@ -19,6 +20,10 @@ public final class TextDecoder {
 
     private TextDecoder() {}
 
+    static boolean startsAsBinary(String text) {
+        return text.lastIndexOf(0, HEADER_BYTES) >= 0;
+    }
+
     /** Decodes UTF-8. Carriage returns become line feeds if there are no line feeds. */
     public static String decode(byte[] bytes) throws NotTextException {
         return decode(bytes, NOTHING);
@@ -27,7 +32,7 @@ public final class TextDecoder {
     /** Decodes as {@link #decode(byte[])} does, but accepts invalid bytes where a pattern matches, such as in comments. */
     public static String decode(byte[] bytes, Pattern tolerated) throws NotTextException {
         String text = decodeLeniently(bytes);
-        if (text.lastIndexOf(0, HEADER_BYTES) >= 0) {
+        if (startsAsBinary(text)) {
             throw new NotTextException("", HAS_NUL);
         }
         if (text.indexOf(INVALID) < 0 || Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes)) {

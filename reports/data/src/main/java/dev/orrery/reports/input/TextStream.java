@@ -55,7 +55,7 @@ public record TextStream(InputStream content, String head, List<String> steps) {
 
     /** Returns why the content is not text, or null if it is text. */
     public @Nullable String whyNotText() {
-        return head.indexOf(0) < 0 ? null : TextDecoder.HAS_NUL;
+        return TextDecoder.startsAsBinary(head) ? TextDecoder.HAS_NUL : null;
     }
 
     private static InputStream decompressed(InputStream file) throws IOException {

@@ -8,6 +8,7 @@ import dev.orrery.reports.input.CorruptInputException;
 import dev.orrery.reports.input.Delimiter;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Sample;
+import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.reports.input.TextStream;
 import dev.orrery.reports.keys.KeySource.Entry;
 import dev.orrery.reports.log.LogDetector;
@@ -64,12 +65,12 @@ public final class KeyReader {
 
     /** Prepares to read the keys of a file that is already decoded. */
     public static KeyReader open(TextStream input, KeyFields fields) throws IOException {
-        String notText = input.whyNotText();
-        if (notText != null && !KeyFields.LINE.equals(fields.key())) {
-            throw new InvalidLineException(1, notText);
-        }
         if (!fields.isByPosition() && LogDetector.isTextOrJsonLog(input, LogOptions.DETECT)) {
             return new KeyReader(input, LogKeys.of(RequestReader.open(input, LogOptions.DETECT), fields));
+        }
+        // Unlike a log, a list has no syntax that would reveal a damaged line.
+        if (input.head().indexOf(0) >= 0 && !KeyFields.LINE.equals(fields.key())) {
+            throw new InvalidLineException(1, TextDecoder.HAS_NUL);
         }
 
         return new KeyReader(input, format(input, fields));
@@ -96,9 +97,8 @@ public final class KeyReader {
     public static KeyReader wholeLines(InputStream file, String fix) throws IOException {
         TextStream input = decode(file);
         String head = input.head();
-        String notText = input.whyNotText();
-        if (notText != null) {
-            throw new InvalidLineException(1, notText + ". To keep NUL bytes in keys, add --field line");
+        if (head.indexOf(0) >= 0) {
+            throw new InvalidLineException(1, TextDecoder.HAS_NUL + ". To keep NUL bytes in keys, add --field line");
         }
         boolean anyEnding = head.contains("\r") && !head.replace("\r\n", "").contains("\n");
         KeyReader reader = new KeyReader(input, new PlainList(input, anyEnding, /* keepsEmptyLines= */ true));

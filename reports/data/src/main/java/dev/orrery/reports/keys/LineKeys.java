@@ -13,7 +13,7 @@ abstract class LineKeys implements KeySource {
 
     LineKeys(TextStream input, boolean anyEnding, int maxLineBytes) {
         lines = new Lines(input.content(), anyEnding, maxLineBytes);
-        startsAsText = input.whyNotText() == null;
+        startsAsText = input.head().indexOf(0) < 0;
     }
 
     /** Parses the entry that starts with a line, and may continue on the following lines. Returns null if it has no key. */

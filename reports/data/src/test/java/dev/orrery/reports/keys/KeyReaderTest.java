@@ -60,6 +60,44 @@ final class KeyReaderTest {
     }
 
     @Test
+    void rowWithTheNameOfAColumnIsNotAHeader() throws Exception {
+        assertEquals(
+                List.of("home", "cart", "key", "pay", "x"),
+                keys(open("home,GET\ncart,GET\nkey,GET\npay,GET\nx,GET\n", "1")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "home,GET~key,PUT~pay,GET|1|1",
+                "home,GET~key,method~pay,GET||1",
+                "New York~Los Angeles~key~San Jose~Paris~Rome~Oslo||3",
+                "home~cart~key~pay|1|3"
+            })
+    void rowsAboveAHeaderAreNotDropped(String lines, @Nullable String field, long line) throws Exception {
+        String file = lines.replace('~', '\n');
+        assertEquals(
+                line,
+                assertThrows(InvalidLineException.class, () -> keys(open(file, field)))
+                        .line());
+        assertEquals(file.lines().toList(), keys(open(file, KeyFields.LINE)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Export, March\nkey,hits\na,1\nb,2\n",
+                "Cache export\nkey,method\na,GET\nb,GET\n",
+                "Cache export,\nkey,method\na,GET\nb,GET\n",
+                "# Export, March\nkey,method\na,GET\nb,GET\n",
+                "sep=,\nkey,method\na,GET\nb,GET\n"
+            })
+    void titleIsNotARow(String table) throws Exception {
+        assertEquals(List.of("a", "b"), keys(open(table, null)));
+    }
+
+    @Test
     void joinedTableWithAnotherColumnOrderIsRejected() {
         assertThrows(InvalidLineException.class, () -> keys(open("key,user\na,u\nb,v\nuser,key\nu,a\n", null)));
     }
@@ -67,6 +105,13 @@ final class KeyReaderTest {
     @Test
     void utf16AppendedToUtf8IsRejected() {
         assertThrows(InvalidLineException.class, () -> open("a\nb\na\0\r\0\n\0b\0\r\0\n\0", null));
+    }
+
+    @Test
+    void strayNulRejectsAListButNotALog() throws Exception {
+        assertThrows(InvalidLineException.class, () -> open("u:1\n".repeat(100) + "a\0b\0", null));
+        String line = logged("GET /a HTTP/1.1");
+        assertEquals(4, keys(open(line.repeat(3) + "\0\0\0\n" + line, null)).size());
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.sim.request.Request.Outcome;
@@ -54,7 +55,12 @@ final class TableRowsTest {
                 "time,latency_ms\n10:00:01,7\n10:00:02,9\n",
                 "run  rtt_ms\n1    7\n2    9\n",
                 "Test 1\nResponse time (ms)\n7\n9\n",
-                "#,latency_ms\n1,7\n2,9\n"
+                "#,latency_ms\n1,7\n2,9\n",
+                "request,latency_ms\n1,7,,mean,50.5\n2,9\n",
+                "request,latency_ms,,mean,50.5\n1,7\n2,9\n",
+                "request,latency_ms,,mean,50.5\n1,7,,max,9\n2,9\n",
+                "request,latency_ms,,mean,50.5\n1,7,,,\n2,9,,,\n",
+                "request,,latency_ms\n1,,7\n2,,9\n"
             })
     void durationsNeedNoTimestamps(String table) throws IOException {
         RequestReader log = open(table);
@@ -82,6 +88,13 @@ final class TableRowsTest {
     }
 
     @Test
+    void extraCellWithoutAGapIsNotANote() throws IOException {
+        assertEquals(
+                2,
+                requests("request,latency_ms,,mean,50.5\n1,7\n2,4,000\n3,9\n").size());
+    }
+
+    @Test
     void statusMayHaveDetails() throws IOException {
         RequestReader log = open("latency_ms,status\n7,Successful\n8,Failed: refused\n");
         assertEquals(Outcome.OK, Objects.requireNonNull(log.next()).outcome());
@@ -102,6 +115,16 @@ final class TableRowsTest {
         RequestReader log = RequestReader.open(
                 new ByteArrayInputStream("run,latency (µs)\n1,7\n".getBytes(charset)), LogOptions.DETECT);
         assertEquals(7_000, Objects.requireNonNull(log.next()).duration());
+    }
+
+    @Test
+    void onlyAnEarlyNulMeansABinaryFile() throws IOException {
+        assertEquals(
+                51,
+                requests("latency_ms,note\n" + "7,a\n".repeat(50) + "9,\0\n").size());
+        InvalidLineException binary =
+                assertThrows(InvalidLineException.class, () -> open("\1\6Result\1\0\1\10BytesOut\1\6\0"));
+        assertTrue(String.valueOf(binary.getMessage()).contains("vegeta encode"));
     }
 
     @Test
