@@ -46,6 +46,8 @@ final class NodeFileTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             b~a 2~c=3@east                                                   | b=1 a=2 c=3 | ring
             b:1,a:1, c:1                                                     | b:1=1 a:1=1 c:1=1 | ring
+            web,db,server                                                    | web=1 db=1 server=1 | ring
+            name\tweight~b\t2,0~a\t3,000                                     | b=2 a=3 | ring
             b,~a,~c                                                          | b=1 a=1 c=1 | ring
             [::1]:80~[::2]:80                                                | [::1]:80=1 [::2]:80=1 | ring
             upstream u{hash $uri;server b weight=2;server a;}                | b=2 a=1 | nginx (plain hash)
@@ -96,6 +98,8 @@ final class NodeFileTest {
             upstream u {~server a down;~}                | 1 | has no server that receives requests
             backend u~server a x:80 weight 300           | 2 | from 0 to 256
             backend u~server a x:80 id 1~server b y:80 id 1 | 3 | two servers have the ID 1
+            name\tweight~a\t500~b\t1,000                 | 3 | 1,000
+            name;weight~a;1.000~b;0,5                    | 2 | 1.000
             a:11211:1~b:11211                            | 2 | write host:port:weight
             static_resources:~  clusters: []             | 1 | add --algorithm envoy
             Datacenter: east~====                        | 1 | nodetool

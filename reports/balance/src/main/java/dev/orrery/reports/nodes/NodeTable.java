@@ -1,5 +1,6 @@
 package dev.orrery.reports.nodes;
 
+import dev.orrery.reports.input.Cells;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Sample;
 import dev.orrery.reports.input.SmallTable;
@@ -28,7 +29,9 @@ final class NodeTable {
         Row header = table.header();
         int name = column(header, NAME);
         // A single column could also be a list that has a node with such a name, and a list may start with any comment.
+        // Without rows, the line is a list such as web,db,server.
         if (name < 0
+                || table.rows().isEmpty()
                 || (header.cells().size() == 1 && text.lines().limit(1).noneMatch(Sample::namesSeparator))
                 || text.lines()
                         .skip(header.line() - 1L)
@@ -47,9 +50,28 @@ final class NodeTable {
                                 + "' could change the placement: keep only the columns name, weight and zone");
             }
         }
+        char separator = table.layout().delimiter().separator();
+        boolean hasDecimalCommas =
+                table.rows().stream().anyMatch(row -> Cells.provesDecimalCommas(row.cell(weight), separator));
         return table.rows().stream()
-                .map(row -> line(row, header.cells().size(), row.cell(name), row.cell(weight), row.cell(zone)))
+                .map(row -> line(
+                        row,
+                        header.cells().size(),
+                        row.cell(name),
+                        weight(row, weight, hasDecimalCommas),
+                        row.cell(zone)))
                 .toList();
+    }
+
+    private static String weight(Row row, int column, boolean hasDecimalCommas) {
+        String cell = row.cell(column);
+        if (Cells.MAYBE_GROUPED.matcher(cell).matches() && cell.contains(hasDecimalCommas ? "." : ",")) {
+            throw new NodeFileException(
+                    row.line(),
+                    "the weight " + cell + " may have a thousands separator: write all weights with a decimal point"
+                            + " and without thousands separators");
+        }
+        return cell.isEmpty() ? "1" : cell.replace(',', '.');
     }
 
     private static Line line(Row row, int width, String name, String weight, String zone) {
@@ -57,9 +79,7 @@ final class NodeTable {
             throw new NodeFileException(
                     row.line(), "this row must have a name without spaces, and at most " + width + " cells");
         }
-        return new Line(
-                row.line(),
-                name + "=" + (weight.isEmpty() ? "1" : weight.replace(',', '.')) + (zone.isEmpty() ? "" : "@" + zone));
+        return new Line(row.line(), name + "=" + weight + (zone.isEmpty() ? "" : "@" + zone));
     }
 
     private static int column(Row header, Pattern name) {
