@@ -36,12 +36,17 @@ public final class HistorySource {
     /** A text is in memory twice while it is decoded, so it may take at most this fraction of the heap. */
     private static final int HEAP_DIVISOR = 3;
 
+    private static final String NO_LATENCIES = "no column has a known name for a latency; ";
+    private static final String IF_LOG = ". If this is a request log, ";
+
     private final List<String> words;
     private final @Nullable String format;
     private HistorySize size = HistorySize.UNKNOWN;
     private @Nullable InputStream piped;
     private boolean mayBeLog;
     private String advice = "";
+    private boolean lacksLatencies;
+    private UnaryOperator<HistoryText> purpose = UnaryOperator.identity();
     private long fileBytes;
 
     /**
@@ -88,7 +93,13 @@ public final class HistorySource {
      * @throws UnreadableFileException if the text is not a history
      */
     public HistoryFile read() throws FolderException, UnreadableFileException {
-        return read(UnaryOperator.identity());
+        Optional<HistoryFormat> named = namedFormat();
+        HistoryText text = text();
+        try {
+            return HistoryFile.read(purpose.apply(text), named).orElseThrow(() -> unrecognized(text));
+        } catch (UnreadableHistoryException wrong) {
+            throw explained(wrong, text);
+        }
     }
 
     /**
@@ -100,39 +111,46 @@ public final class HistorySource {
             throws FolderException, UnreadableFileException {
         piped = first;
         mayBeLog = true;
-        return read(text -> text.forLatencies(timeUnit));
+        purpose = text -> text.forLatencies(timeUnit);
+        return read();
     }
 
-    private HistoryFile read(UnaryOperator<HistoryText> purpose) throws FolderException, UnreadableFileException {
-        Optional<HistoryFormat> named = Optional.ofNullable(format).map(this::format);
-        HistoryText text = text();
-        try {
-            return HistoryFile.read(purpose.apply(text), named)
-                    .orElseThrow(() -> new UnreadableFileException(
-                            name(),
-                            text.text(),
-                            1,
-                            1,
-                            "unrecognized format"
-                                    + (advice.isEmpty()
-                                            ? "; the supported formats are "
-                                            : advice + ". The formats of histories are ")
-                                    + String.join(", ", HistoryFormat.names())
-                                    + (!mayBeLog && name().contains(".csv")
-                                            ? ". A CSV file must start with its header, so remove any lines above it"
-                                            : "")));
-        } catch (UnreadableHistoryException wrong) {
-            HistoryText.File file = text.files().get(wrong.file());
-            throw new UnreadableFileException(
-                    file.name(),
-                    text.text().substring(file.begin()),
-                    wrong.line(),
-                    wrong.column(),
-                    advice.isEmpty() || text.text().contains("invoke")
-                            ? wrong.what()
-                            : "found no requests with a time and a duration" + advice + ". If it is a history, "
-                                    + wrong.what());
+    private Optional<HistoryFormat> namedFormat() {
+        return Optional.ofNullable(format).map(this::format);
+    }
+
+    private UnreadableFileException unrecognized(HistoryText text) {
+        String formats = String.join(", ", HistoryFormat.names());
+        String problem;
+        if (lacksLatencies) {
+            problem = NO_LATENCIES + advice;
+        } else if (mayBeLog) {
+            problem = "unrecognized format" + IF_LOG + advice + ". The formats of histories are " + formats;
+        } else {
+            problem = "unrecognized format; the supported formats are " + formats
+                    + (name().contains(".csv")
+                            ? ". A CSV file must start with its header, so remove any lines above it"
+                            : "");
         }
+        return new UnreadableFileException(name(), text.text(), 1, 1, problem);
+    }
+
+    private UnreadableFileException explained(UnreadableHistoryException wrong, HistoryText text) {
+        HistoryText.File file = text.files().get(wrong.file());
+        String content = text.text().substring(file.begin());
+        String problem;
+        if (!mayBeLog || text.text().contains("invoke")) {
+            problem = wrong.what();
+        } else if (lacksLatencies
+                // A table whose first row is an operation is a history with a mistake.
+                && wrong.line() <= 2
+                && HistoryFormat.of(content).equals(Optional.of(HistoryFormat.EVENTS_CSV))) {
+            return new UnreadableFileException(file.name(), content, 1, 1, NO_LATENCIES + advice);
+        } else {
+            problem = "found no requests with a time and a duration" + IF_LOG + advice + ". If it is a history, "
+                    + wrong.what();
+        }
+        return new UnreadableFileException(file.name(), content, wrong.line(), wrong.column(), problem);
     }
 
     /** Returns whether the argument is a file with a history, not a run or a scenario. */
@@ -174,7 +192,8 @@ public final class HistorySource {
         String name = ScenarioSource.name(word);
         try (InputStream in = open(word, path)) {
             TextStream stream = TextStream.open(in);
-            advice = mayBeLog ? ". If this is a request log, " + LogDetector.advice(stream) : "";
+            advice = mayBeLog ? LogDetector.advice(stream) : "";
+            lacksLatencies = mayBeLog && format == null && LogDetector.lacksLatencies(stream);
             byte[] sample = stream.content().readNBytes(SAMPLE_BYTES);
             if (HistoryFile.isJepsenStore(sample)) {
                 throw new UnreadableFileException(
@@ -191,7 +210,7 @@ public final class HistorySource {
             String start = TextDecoder.decodeLeniently(sample);
             // Among several files, the start of one would be read as if it were the whole file.
             if (format != null || words.size() > 1 || HistoryFormat.of(start).isPresent()) {
-                return TextDecoder.decode(whole(sample, stream));
+                return TextDecoder.decode(whole(sample, start, stream));
             }
             String notText = stream.whyNotText();
             if (notText != null) {
@@ -206,7 +225,7 @@ public final class HistorySource {
     }
 
     /** Reads the rest of a file after its sample, unless it does not fit in memory. */
-    private byte[] whole(byte[] sample, TextStream stream) throws IOException {
+    private byte[] whole(byte[] sample, String start, TextStream stream) throws IOException, UnreadableFileException {
         size = HistorySize.of(stream.head(), fileBytes);
         long heap = Runtime.getRuntime().maxMemory();
         int limit = (int) Math.min(Integer.MAX_VALUE - SAMPLE_BYTES, heap / HEAP_DIVISOR);
@@ -218,7 +237,29 @@ public final class HistorySource {
                 return bytes;
             }
         }
+        if (words.size() == 1) {
+            checkFirstLines(start.substring(0, start.lastIndexOf('\n') + 1));
+        }
         throw new UsageException(size.tooLargeFor(heap));
+    }
+
+    /** Rejects a file that more memory would not make readable. */
+    private void checkFirstLines(String lines) throws UnreadableFileException {
+        HistoryText text = new HistoryText(lines, List.of(new HistoryText.File(name(), 0)));
+        try {
+            HistoryFile.read(purpose.apply(text), namedFormat());
+        } catch (UnreadableHistoryException wrong) {
+            // The cut itself causes errors: near the end, and at the bracket around all events.
+            boolean isAtBracket = lines.lines()
+                    .skip(wrong.line() - 1L)
+                    .limit(1)
+                    .flatMapToInt(
+                            line -> line.codePoints().skip(wrong.column() - 1L).limit(1))
+                    .anyMatch(character -> character == '[' || character == '(');
+            if (!isAtBracket && wrong.line() < lines.lines().count() / 2) {
+                throw explained(wrong, text);
+            }
+        }
     }
 
     /** Returns the folder of the latest test in a store of Maelstrom or Jepsen; any other folder itself. */

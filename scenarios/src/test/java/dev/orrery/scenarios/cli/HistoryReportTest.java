@@ -90,6 +90,23 @@ final class HistoryReportTest {
         assertFalse(Files.exists(folder.resolve("out")));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Timestamp,ProcessingLatency(ms),UILatency(ms),TotalLatency(ms)/2026-01-05T10:00:00Z,3,4,7 | TotalLatency(ms)",
+                "timestamp,pregunta,latencia_ms/2026-01-05T10:00:00Z,hola,7 | latencia_ms"
+            })
+    void unknownColumnOfLatenciesGetsOnlyTheAdviceThatWorks(String lines, String column) throws IOException {
+        Outcome outcome = report(lines);
+
+        assertEquals(2, outcome.exitCode());
+        assertTrue(outcome.err().contains("duration=NAME:ms") && outcome.err().contains(":1:1:"), outcome::err);
+        assertFalse(outcome.err().replace("history:", "").contains("histor"), outcome::err);
+        assertEquals(
+                0, report(lines, "--log-format", "duration=" + column + ":ms").exitCode());
+    }
+
     @Test
     void unitThatContradictsTheFileIsRejected() throws IOException {
         Outcome outcome = report("op,type,process,time_ms/read,invoke,0,1/read,ok,0,9", "--time-unit", "s");

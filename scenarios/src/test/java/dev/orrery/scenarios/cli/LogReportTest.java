@@ -215,6 +215,37 @@ final class LogReportTest {
                 2, run("compare", file("a", LOG), file("b", LOG), "--seeds=3").exitCode());
     }
 
+    /** An error has a line and a column, but the advice about memory has neither. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{\"level\":\"info\"}|{\"level\":\"info\"}|big:1:",
+                "name,city,comment|ann,Rome,hello there|big:2:",
+                "process,type,f,value|0,invoke,read,/0,ok,read,1|-Xmx",
+                "[|{:process 0 :type :invoke :f :read}/{:process 0 :type :ok :f :read}|-Xmx",
+                "[|{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"},|-Xmx"
+            })
+    @Tag("slow")
+    void onlyAHistoryGetsAdviceAboutMemory(String first, String lines, String expected) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("big"), first + "\n" + (lines.replace('/', '\n') + "\n").repeat(1_000_000));
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx200m",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Orrery.class.getName(),
+                        "check",
+                        file.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+        assertEquals(2, process.waitFor(), output);
+        assertTrue(output.contains(expected), output);
+    }
+
     @Test
     @Tag("long")
     @Tag("reports")

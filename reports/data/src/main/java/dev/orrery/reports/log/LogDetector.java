@@ -97,6 +97,17 @@ public final class LogDetector {
         return columns;
     }
 
+    /** Returns whether a file is a table in which no column has a known name for a duration or an end. */
+    public static boolean lacksLatencies(TextStream input) throws IOException {
+        Columns columns = find(input, LogOptions.DETECT);
+        return columns != null
+                && columns.rows instanceof TableRows
+                && columns.rows.names().size() > 1
+                && columns.sampleSize() > 0
+                && !isHistory(columns)
+                && Stream.of(LogField.DURATION, LogField.END).noneMatch(columns::has);
+    }
+
     /** Returns how to describe a file that was not detected as a log. */
     public static String advice(TextStream input) throws IOException {
         Columns columns = find(input, LogOptions.DETECT);
