@@ -10,12 +10,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -72,6 +74,8 @@ public final class History {
     private final List<Fault> faults = new ArrayList<>();
     private final BitSet withoutEffect = new BitSet();
     private final Set<Fault> withPlannedEnd = new LinkedHashSet<>();
+    private final Map<Fault, List<String>> affected = new LinkedHashMap<>();
+    private IntUnaryOperator numbering = IntUnaryOperator.identity();
     private final TreeMap<Integer, Integer> latestOfProcess = new TreeMap<>();
 
     /** By process that continues a session: the first process of that session. */
@@ -119,6 +123,18 @@ public final class History {
         empty.provenance = provenance;
         empty.zones.putAll(zones);
         return empty;
+    }
+
+    /** Makes messages refer to each operation by its index in the history from which this history was derived. */
+    @API(status = INTERNAL)
+    public void numberAs(IntUnaryOperator original) {
+        numbering = original;
+    }
+
+    /** Returns the number of an operation in messages. */
+    @API(status = INTERNAL)
+    public int numberOf(int operation) {
+        return numbering.applyAsInt(operation);
     }
 
     /** Returns a history that contains only the matching operations, with new indices and without faults. */
@@ -481,6 +497,18 @@ public final class History {
     @API(status = API.Status.INTERNAL)
     public boolean hasPlannedEnd(Fault start) {
         return withPlannedEnd.contains(start);
+    }
+
+    /** Records the names of the nodes that the latest action affects. */
+    @API(status = API.Status.INTERNAL)
+    public void markAffected(List<String> nodes) {
+        affected.put(faults.getLast(), nodes);
+    }
+
+    /** Returns whether an action is known to affect a node. */
+    @API(status = API.Status.INTERNAL)
+    public boolean affects(Fault action, String node) {
+        return affected.getOrDefault(action, List.of()).contains(node);
     }
 
     /** Returns the actions of the nemesis, except those that are known to have had no effect. */

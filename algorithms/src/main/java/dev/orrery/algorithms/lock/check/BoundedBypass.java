@@ -83,8 +83,7 @@ public final class BoundedBypass implements HistoryCheck {
                 && history.faults().stream()
                                 .filter(fault -> fault.at() <= at
                                         && fault.f().matches("(start|stop)-(kill|stop|pause)")
-                                        && List.of(fault.what().split("\\W+", -1))
-                                                .contains(waiting.client()))
+                                        && history.affects(fault, waiting.client()))
                                 .mapToInt(fault -> fault.f().startsWith("start-") ? 1 : -1)
                                 .sum()
                         > 0;

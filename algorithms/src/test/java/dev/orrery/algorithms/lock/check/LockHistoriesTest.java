@@ -37,6 +37,22 @@ final class LockHistoriesTest {
     }
 
     @Test
+    void onlyTheNodesOfAFaultAbandonTheirRequests() {
+        request("web-1");
+        history.fault("start-kill", "n1 is killed while it serves web-1", now);
+        history.markAffected(List.of("n1"));
+        enter(request("c2"));
+        history.fault("start-pause", "a client is paused", now);
+        history.markAffected(List.of("web-1"));
+        enter(request("c2"));
+        assertEquals(Outcome.PASS, new BoundedBypass(1).check(history).outcome());
+        history.fault("stop-pause", "a client is paused", now);
+        history.markAffected(List.of("web-1"));
+        enter(request("c2"));
+        assertEquals(Outcome.FAIL, new BoundedBypass(1).check(history).outcome());
+    }
+
+    @Test
     void earlierRequestsDoNotCountAsOvertaking() {
         int earlier = request("c2");
         int later = request("c1");

@@ -12,7 +12,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 final class SplitTransactions {
     private static final IsolationLevel SERIALIZABLE =
             IsolationLevel.named("strong-session-serializable").orElseThrow();
-    private static final Pattern NAME = Pattern.compile("\\boperation ([0-9]{1,9})\\b");
 
     private final TransactionLog log;
     private final TransactionModel model;
@@ -59,24 +57,14 @@ final class SplitTransactions {
     }
 
     CheckResult check(String name, SearchBudget budget) {
-        CheckResult result =
-                TransactionCheck.of(model, SERIALIZABLE).within(budget).checkKnownReads(split);
-        String message = result.message().lines().findFirst().orElse("");
-        if (result.outcome() == CheckResult.Outcome.FAIL) {
-            String evidence = result.message()
-                    .substring(0, result.message().lastIndexOf('\n'))
-                    .lines()
-                    .skip(1)
-                    .reduce("", (all, line) -> all + "\n" + line);
-            message = "no order of snapshots explains all reads: " + message.substring(message.indexOf(": ") + 2)
-                    + evidence;
-        }
-        String renumbered = NAME.matcher(message)
-                .replaceAll(found -> "operation " + originals.get(Integer.parseInt(found.group(1))));
+        split.numberAs(originals::get);
+        CheckResult result = TransactionCheck.of(model, SERIALIZABLE)
+                .within(budget)
+                .checkKnownReads(split, "no order of snapshots explains all reads");
         return new CheckResult(
                 name,
                 result.outcome(),
-                renumbered,
+                result.message(),
                 CheckResult.NO_EVENT,
                 result.operations().stream().map(originals::get).distinct().toList());
     }

@@ -79,12 +79,22 @@ public final class TransactionCheck implements HistoryCheck {
     }
 
     /** Checks a history, except for the reads that {@link Deletes} resolves. */
-    CheckResult checkKnownReads(History history) {
+    private CheckResult checkKnownReads(History history) {
+        return checkKnownReads(history, null);
+    }
+
+    /**
+     * Checks a history, except for the reads that {@link Deletes} resolves.
+     *
+     * @param title what a violation means for a history that was derived from the user's; null to name the anomalies
+     */
+    CheckResult checkKnownReads(History history, @Nullable String title) {
         TransactionModel checkedModel = model == null ? TransactionModel.of(history) : model;
         try {
             Findings findings =
                     checkedModel.findAnomalies(history, new SearchLimits(level, budget.steps(), budget.bytes()));
-            CheckResult result = check(history, TransactionAnalysis.of(checkedModel, history, findings), findings);
+            CheckResult result =
+                    check(history, TransactionAnalysis.of(checkedModel, history, findings), findings, title);
             return result.outcome() == CheckResult.Outcome.PASS ? exercised(result, checkedModel, history) : result;
         } catch (MalformedTransaction malformed) {
             return CheckResult.inconclusive(
@@ -97,10 +107,14 @@ public final class TransactionCheck implements HistoryCheck {
         return new TransactionWatch(this);
     }
 
-    private CheckResult check(History history, TransactionAnalysis analysis, Findings findings) {
+    private CheckResult check(
+            History history, TransactionAnalysis analysis, Findings findings, @Nullable String title) {
         List<Finding> against = analysis.against(level);
         if (!against.isEmpty()) {
-            return violation(analysis, findings, clearest(against));
+            Finding worst = clearest(against);
+            return title == null
+                    ? violation(analysis, findings, worst)
+                    : CheckResult.fail(name(), title + ": " + findings.evidence(worst), worst.operations());
         }
         int answered = history.count(Outcome.OK);
         if (answered == 0) {

@@ -77,6 +77,22 @@ final class VisibilityCheckTest {
     }
 
     @Test
+    void violationOfPrefixHasTheOriginalNumbersAndKeys() {
+        String key = "operation 99";
+        HistoryBuilder history = new HistoryBuilder()
+                .ok(4, read("z", null), write("z", 1))
+                .ok(0, write(key, 1))
+                .ok(1, write("y", 1))
+                .ok(2, read(key, 1), read("y", null))
+                .ok(3, read(key, null), read("y", 1));
+
+        String message =
+                new VisibilityCheck(Level.PREFIX).check(history.history()).message();
+        assertTrue(
+                message.contains(key) && message.contains("operation 1") && !message.contains("operation 5"), message);
+    }
+
+    @Test
     void lostUpdateIsAllowedByPrefixConsistency() {
         HistoryBuilder history = new HistoryBuilder()
                 .begin(0, read("x", null), write("x", 1))

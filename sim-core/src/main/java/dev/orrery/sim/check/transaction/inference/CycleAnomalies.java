@@ -117,7 +117,7 @@ public final class CycleAnomalies {
     }
 
     private String named(int node) {
-        return "operation " + inference.nodes().transaction(node);
+        return log.shortName(inference.nodes().transaction(node));
     }
 
     /** Returns the end of a sentence that names the transaction which forces the order of two versions. */

@@ -20,6 +20,7 @@ public final class Findings {
     private final Map<Anomaly, List<Finding>> examples = new EnumMap<>(Anomaly.class);
     private final Map<Anomaly, Integer> counts = new EnumMap<>(Anomaly.class);
     private final Map<Finding, String> titled = new LinkedHashMap<>();
+    private final Map<Finding, String> untitled = new LinkedHashMap<>();
     private final List<String> doubts = new ArrayList<>();
     private final List<Anomaly> undecided = new ArrayList<>();
 
@@ -47,6 +48,7 @@ public final class Findings {
             Finding finding =
                     new Finding(anomaly, cycle == null ? evidence : cycle.text() + ": " + evidence, operations);
             same.add(finding);
+            untitled.put(finding, evidence);
             String name = cycle == null ? anomaly.commonName() : cycle.text();
             titled.put(
                     finding, (name.isEmpty() ? anomaly.text() : name + " (" + anomaly.text() + ")") + ": " + evidence);
@@ -56,6 +58,11 @@ public final class Findings {
     /** Returns the evidence of an example after its common name and its code, as in {@code write skew (G2-item): …}. */
     public String titled(Finding example) {
         return titled.getOrDefault(example, example.message());
+    }
+
+    /** Returns the evidence of an example, without the name of its anomaly. */
+    public String evidence(Finding example) {
+        return untitled.getOrDefault(example, example.message());
     }
 
     /** Returns whether an anomaly was found that the level forbids. */

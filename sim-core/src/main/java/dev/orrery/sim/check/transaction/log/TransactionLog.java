@@ -252,7 +252,12 @@ public final class TransactionLog {
 
     /** Returns the name of a transaction in messages: {@code operation 7 of c1}. */
     public String name(int transaction) {
-        return "operation " + transaction + " of " + operation(transaction).client();
+        return shortName(transaction) + " of " + operation(transaction).client();
+    }
+
+    /** Returns the name of a transaction without its client: {@code operation 7}. */
+    public String shortName(int transaction) {
+        return "operation " + history.numberOf(transaction);
     }
 
     /** Describes who read which value of which key. */
