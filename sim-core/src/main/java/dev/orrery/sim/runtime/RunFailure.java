@@ -7,9 +7,16 @@ import org.jspecify.annotations.Nullable;
 public abstract class RunFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private @Nullable String thrower;
+
     /** Creates a failure; the cause is null if no exception led to it. */
     protected RunFailure(String message, @Nullable Throwable cause) {
         super(message, cause);
+    }
+
+    /** Returns the name of the node whose handler threw the cause, or null if the run ended for another reason. */
+    public @Nullable String thrower() {
+        return thrower;
     }
 
     /** A factory for the exceptions that end a run. */
@@ -25,7 +32,9 @@ public abstract class RunFailure extends RuntimeException {
 
         /** Creates the exception for a node whose handler of an event threw another one. */
         default RunFailure thrown(NodeId node, String event, Throwable cause) {
-            return create(node + " threw an exception while handling " + event, cause);
+            RunFailure failure = create(node + " threw an exception while handling " + event, cause);
+            failure.thrower = node.name();
+            return failure;
         }
     }
 }

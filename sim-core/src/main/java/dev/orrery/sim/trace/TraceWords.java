@@ -74,7 +74,7 @@ final class TraceWords {
     }
 
     /** Describes a message, if its {@code send} event is still in memory. */
-    private String message(long send) {
+    String message(long send) {
         return log.has(send) && log.object(send) instanceof Message message
                 ? SelfDescribingMessage.kindOf(message) + " " + values.text(message)
                 : "message " + send;

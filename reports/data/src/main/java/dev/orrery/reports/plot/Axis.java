@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * An axis of a plot.
  *
- * @param label its quantity and unit: {@code time without leader (ms)}
+ * @param caption the text next to it, with a unit unless each tick has one: {@code time without leader (ms)}
  * @param scale the spacing of its numbers
  * @param time the period of a time axis, whose numbers are seconds; null for any other axis
  * @param ticks creates at most a given number of ticks for a time axis; null for ticks that count from 0
  */
 public record Axis(
-        String label,
+        String caption,
         Scale scale,
         @Nullable TimeFrame time,
         @Nullable IntFunction<List<AxisLayout.Tick>> ticks) {
@@ -65,16 +65,16 @@ public record Axis(
 
     /** Creates a time axis. Charts with this axis also show the faults and violations of the period. */
     public static Axis time(String quantity, TimeFrame time) {
-        return new Axis(quantity + " (s)", Scale.LINEAR, time);
+        return new Axis(quantity, Scale.LINEAR, time);
     }
 
     /** Creates a logarithmic axis for durations in milliseconds. */
     public static Axis duration(String quantity) {
-        return new Axis(quantity + " (ms)", Scale.DURATION);
+        return new Axis(quantity, Scale.DURATION);
     }
 
-    /** Returns the text next to the axis: the label, without its unit if each tick has a unit. */
-    public String caption() {
-        return time != null || scale == Scale.DURATION ? label.replaceFirst(" \\(m?s\\)$", "") : label;
+    /** Returns the quantity with the unit of the numbers, as the heading of a column. */
+    public String label() {
+        return caption + (scale == Scale.DURATION ? " (ms)" : time != null && ticks == null ? " (s)" : "");
     }
 }

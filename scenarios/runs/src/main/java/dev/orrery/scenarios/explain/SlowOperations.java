@@ -37,7 +37,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
 
     private static final int MAX_EVENTS = 16;
 
-    private static final Pattern EXCLUSION = Pattern.compile("\\bserver-(down|up)\\b");
+    private static final List<String> EXCLUSIONS = List.of("server-down", "server-up");
     private static final Pattern EMPTY_FIELD = Pattern.compile(",\"\\w+\":null");
 
     /** Keeps copies of the lists. */
@@ -169,8 +169,7 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
                                 trace.time(event), trace.peer(event), "no response while the client waited for it"));
                 unanswered.put(trace.peer(event), event);
             } else if (trace.kind(event) == TraceKind.DROP && sent.containsKey(trace.message(event))) {
-                String words = trace.words(event);
-                setResult(trace.message(event), at -> "lost: " + words.substring(words.lastIndexOf(": ") + 2));
+                setResult(trace.message(event), at -> "lost: " + trace.dropReason(event));
             } else if (trace.kind(event) == TraceKind.RECV && isClient) {
                 // A server that batches its work can respond without a chain of causes from the request.
                 Long request = requestOf(trace, event)
@@ -209,24 +208,16 @@ public record SlowOperations(@Nullable Outage outage, List<Waiting> operations, 
 
     /** Returns a received message as it is described in the trace, without empty fields: {@code ClientReply {"status":"OK"}}. */
     private static String answer(Trace trace, long sentAt, long event) {
-        String words = trace.words(event);
-        String received = " receives ";
-        int begin = words.indexOf(received) + received.length();
         return "response after " + Durations.brief(trace.time(event) - sentAt) + ": "
-                + EMPTY_FIELD
-                        .matcher(words.substring(begin, words.lastIndexOf(" from ")))
-                        .replaceAll("");
+                + EMPTY_FIELD.matcher(trace.messageText(event)).replaceAll("");
     }
 
     /** Returns whether an event is a fault, a crash, a restart, an election or the decision of a proxy. */
     private static boolean isOfInterest(Trace trace, long event) {
         return switch (trace.kind(event)) {
             case FAULT, HEAL, CRASH, RESTART -> true;
-            case STATE -> {
-                String words = trace.words(event);
-                yield trace.isRole(event) && RoleRank.of(words.substring(words.lastIndexOf(' ') + 1)) == RoleRank.FIRST;
-            }
-            case NOTE -> EXCLUSION.matcher(trace.words(event)).find();
+            case STATE -> RoleRank.of(trace.role(event)) == RoleRank.FIRST;
+            case NOTE -> EXCLUSIONS.contains(trace.note(event));
             default -> false;
         };
     }

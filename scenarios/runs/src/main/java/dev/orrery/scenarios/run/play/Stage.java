@@ -97,7 +97,7 @@ public final class Stage {
         // The timers of a program are its threads, which the message of the exception already identifies.
         return broken.getCause() == null
                 ? broken.what()
-                : broken.what().replaceFirst(" threw an exception while handling .*", " failed") + ": "
+                : (broken.thrower() == null ? broken.what() : broken.thrower() + " failed") + ": "
                         + Objects.requireNonNullElse(thrown.getMessage(), thrown);
     }
 
