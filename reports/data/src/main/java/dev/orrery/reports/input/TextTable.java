@@ -40,12 +40,19 @@ public final class TextTable {
         this.sample = sample;
         this.delimiter = delimiter;
         lines = sample.lines().stream().map(this::split).toList();
-        usualWidth = delimiter.width(sample);
+        usualWidth = isSingleColumn(lines) ? 1 : delimiter.width(sample);
         isLog = sample.fieldsDirective() >= 0;
         int header = isLog ? sample.fieldsDirective() : findHeader(isName);
         hasHeader = header >= 0;
         first = hasHeader ? header : findFirstRow();
         names = hasHeader ? namesIn(lines.get(first), firstRows()) : List.of();
+    }
+
+    /** Returns whether most lines have one cell, and the others can only have a note beside it. */
+    private static boolean isSingleColumn(List<List<String>> lines) {
+        return isTrueOfMost(lines, cells -> cells.size() == 1)
+                && lines.stream()
+                        .allMatch(cells -> cells.size() < 2 || cells.get(1).isEmpty());
     }
 
     /** Returns the cells of a header, up to the first gap that most rows do not reach. A note follows such a gap. */

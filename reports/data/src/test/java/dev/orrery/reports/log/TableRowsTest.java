@@ -60,6 +60,8 @@ final class TableRowsTest {
                 "request,latency_ms,,mean,50.5\n1,7\n2,9\n",
                 "request,latency_ms,,mean,50.5\n1,7,,max,9\n2,9\n",
                 "request,latency_ms,,mean,50.5\n1,7,,,\n2,9,,,\n",
+                "latency_ms\n7,,mean,8\n9\n",
+                "latency_ms,,mean,8\n7\n9\n",
                 "request,,latency_ms\n1,,7\n2,,9\n"
             })
     void durationsNeedNoTimestamps(String table) throws IOException {
