@@ -96,7 +96,7 @@ record SavedCaseReplay(
         List<String> lines = new ArrayList<>();
         lines.add(output.symbols().of(verdict) + " " + ControlCharacters.escape(name) + "  "
                 + RunWording.savedCase(replay.outcome(), check));
-        replay.reason().replace("; ", "\n").lines().forEach(line -> lines.add("      " + line));
+        reason.replace("; ", "\n").lines().forEach(line -> lines.add("      " + line));
         if (subject != null && replay.similar() != null) {
             lines.add("      " + save(name, SavedCase.inheriting(replay.similar(), subject.text())));
         }
