@@ -41,9 +41,7 @@ final class TableRows implements Rows {
     /** Finds the columns. The user's list of fields, which may be empty, helps to find the header. */
     TableRows(Sample sample, String fields) {
         Predicate<String> isName = name -> LogField.isNameOfTime(name)
-                || Pattern.compile("=" + Pattern.quote(name) + "([:,]|$)")
-                        .matcher(fields)
-                        .find();
+                || Stream.of(":", ",").anyMatch(end -> (fields + ",").contains("=" + name + end));
         TextTable detected =
                 new TextTable(sample, Objects.requireNonNullElse(Delimiter.detect(sample), Delimiter.COMMA), isName);
         // Most text has spaces, so they separate columns only if each has a name.

@@ -60,7 +60,8 @@ public final class LogReader {
      */
     public static boolean isEvent(String line) {
         // The pattern is slow to reject a line.
-        return (line.contains(" :") || line.contains("\t:")) && EVENT.matcher(line).matches();
+        return (line.contains(" :") || line.contains("\t:"))
+                && EVENT.matcher(line).matches();
     }
 
     /**
