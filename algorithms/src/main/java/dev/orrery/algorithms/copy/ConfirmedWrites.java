@@ -4,6 +4,7 @@ import dev.orrery.algorithms.statemachine.AgreedOrder.CommandId;
 import dev.orrery.algorithms.statemachine.KeyValueStore;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
+import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Client;
@@ -164,13 +165,15 @@ final class ConfirmedWrites implements Observer {
             return "";
         }
         Invocation first = lost.get(0);
+        // A sweep groups failures by their wording, so every kind of write has the same words.
+        Object written = first.value() instanceof CompareAndSet change ? change.to() : first.value();
         boolean isMissingOnPrimary = latest != null
                 && !new LinkedHashSet<>(ids(latest.from(1, Integer.MAX_VALUE))).containsAll(acknowledged.keySet());
         return lost.size() + (lost.size() == 1 ? " acknowledged write that " : " acknowledged writes that ")
                 + (isMissingOnPrimary
                         ? primary + (hasRestarted ? " lost when it restarted" : " never received")
                         : "no remaining disk has")
-                + ", starting with a " + first.f() + " of " + first.value() + " to " + first.key();
+                + ", starting with a write of " + written + " to " + first.key();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
@@ -18,6 +19,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** A primary with copies loses confirmed writes, and does not if a majority has them. */
@@ -28,6 +31,18 @@ final class PrimaryCopyTest {
     void primaryThatConfirmsAloneLosesTheWritesOfAPartition() throws IOException {
         String message = failure("copies-lost-writes", 1).orElseThrow().message();
         assertTrue(message.matches("n1 discarded [0-9]+ acknowledged writes that n3 never received, .*"), message);
+    }
+
+    @Test
+    void lostCasHasTheSignatureOfALostWriteWithSeeds0To11() throws IOException {
+        Set<String> shapes = new TreeSet<>();
+        for (int seed = 0; seed < 12; seed++) {
+            failure("copies-lost-writes", seed, "workload.mix={read: 2, write: 1, cas: 3}", "workload.keys=1")
+                    .filter(check -> check.name().equals(LOST))
+                    .ifPresent(
+                            check -> shapes.add(Signature.shapeOfOutput(check.message(), List.of("n1", "n2", "n3"))));
+        }
+        assertEquals(1, shapes.size(), shapes::toString);
     }
 
     @Test
