@@ -341,6 +341,13 @@ public final class LogAnalysis {
         return group.busyNanos() / timeline.windows.end();
     }
 
+    /** Returns the number of failures that the total's latencies omit, or the endpoints' latencies if they omit more. */
+    long quickFailures() {
+        long timed = Math.min(
+                total.timed(), endpoints.stream().mapToLong(RequestGroup::timed).sum());
+        return total.requests() - timed - sum(source -> source.withoutDuration() + source.dropped());
+    }
+
     /** Returns what was skipped, assumed or missing. */
     List<String> notes() {
         List<String> notes = new ArrayList<>(duplicates);
@@ -350,9 +357,8 @@ public final class LogAnalysis {
         if (inProgress > 0) {
             notes.add("omitted " + Format.count(inProgress, "request") + " in progress at the end");
         }
-        long quick = total.requests() - total.timed() - sum(source -> source.withoutDuration() + source.dropped());
-        if (total.timed() > 0 && quick > 0) {
-            notes.add("the latencies omit " + Format.count(quick, "failure")
+        if (total.timed() > 0 && quickFailures() > 0) {
+            notes.add("the latencies omit " + Format.count(quickFailures(), "failure")
                     + " faster than the median success; each row uses its own median");
         }
         List<String> joined = endpoints.stream()

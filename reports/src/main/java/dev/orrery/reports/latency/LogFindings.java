@@ -128,9 +128,13 @@ public record LogFindings(LogAnalysis log) {
 
     private Finding of(Incident incident) {
         Block block = withRequests(incident);
+        String part = GrownPart.in(log, block.from(), block.until())
+                .filter(name -> incident.symptom().isLatency())
+                .map(name -> " Most of the increase was " + name + " time.")
+                .orElse("");
         return new Finding(
                 incident.rank(),
-                describe(incident, block) + traffic(block),
+                describe(incident, block) + part + traffic(block),
                 incident.symptom().isLatency() ? SLOW : ERRORS,
                 log.timeline.windows.start(block.from()),
                 log.timeline.end(block.until() - 1));

@@ -29,6 +29,25 @@ final class ProxyFieldsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0/900/2/100/1002, queue", "0/30/2/970/1002, server", "0/30/2/100/1002,"})
+    void slowPeriodNamesOnlyAPartThatGrew(String slowTimers, String part) throws IOException {
+        LogAnalysis log = read(IntStream.range(0, 600)
+                .mapToObj(i -> HAPROXY.replace("00:00.", "%02d:%02d.".formatted(i / 60, i % 60))
+                        .replace("N", "0")
+                        .replaceFirst("p/s \\S+", "p/s " + (i >= 300 ? slowTimers : "0/30/2/100/132")))
+                .collect(Collectors.joining("\n")));
+        int windows = log.windows.size();
+        assertEquals(part, GrownPart.in(log, windows / 2, windows).orElse(null));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 1", "400, 0"})
+    void failureIsCountedAsOmittedIfOnlyItsEndpointOmitsIt(int millis, int omitted) throws IOException {
+        String log = "label,latency_ms,status\n" + "a,10,200\n".repeat(5) + "b,300,200\nb," + millis + ",500";
+        assertEquals(omitted, read(log).quickFailures());
+    }
+
+    @ParameterizedTest
     @CsvSource({"0, 0", "2, 1", "+1, 1"})
     void retriesAreCounted(String retries, int events) throws IOException {
         assertEquals(
