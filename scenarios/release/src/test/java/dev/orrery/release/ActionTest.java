@@ -86,9 +86,11 @@ final class ActionTest {
         assertEquals(1, last.exitCode(), last::toString);
         assertTrue(Files.readString(folder.resolve("comment")).contains("1 of 2 scenarios"));
         try (Stream<Path> files = Files.walk(Path.of(value("${{ steps.sweep.outputs.out }}")))) {
-            List<String> uploaded = files.map(file -> file.getFileName().toString()).toList();
+            List<String> uploaded =
+                    files.map(file -> file.getFileName().toString()).toList();
             assertTrue(uploaded.contains("report.html"), uploaded::toString);
-            assertFalse(uploaded.stream().anyMatch(name -> name.matches(".*\\.yaml|trace\\.jsonl")), uploaded::toString);
+            assertFalse(
+                    uploaded.stream().anyMatch(name -> name.matches(".*\\.yaml|trace\\.jsonl")), uploaded::toString);
         }
     }
 
