@@ -152,6 +152,7 @@ final class ChosenHolesTest {
         });
         constant.values().removeIf(values -> values.size() > 1);
         constant.keySet().removeIf(name -> ChosenHoles.isChosen(family, "changed options", name));
+        constant.keySet().removeIf(name -> ChosenHoles.isChosen(family, "written options", name));
         assertEquals(Set.of(), constant.keySet(), "no scenario of a campaign changes them");
     }
 
@@ -172,6 +173,27 @@ final class ChosenHolesTest {
         missing.removeIf(
                 kind -> ChosenHoles.isChosen(family, FaultFamily.of(kind).words(), kind));
         assertEquals(Set.of(), missing, "no scenario of the campaign has them");
+    }
+
+    @ParameterizedTest
+    @EnumSource(MutantFamily.class)
+    void variationsChangeTheOptionsThatNoScenarioWrites(MutantFamily family) {
+        Set<String> constant = new TreeSet<>();
+        Set<String> changed = new TreeSet<>();
+        for (SystemProvider system : systems(family)) {
+            List<Option<?>> unwritten = system.options().stream()
+                    .filter(option -> ChosenHoles.isChosen(family, "written options", option.name()))
+                    .toList();
+            unwritten.forEach(option -> constant.add(option.name()));
+            Iterator<Run> runs = firstRuns(family, system).iterator();
+            while (!changed.containsAll(constant) && runs.hasNext()) {
+                Options options = runs.next().scenario().system().options();
+                unwritten.stream()
+                        .filter(option -> !options.get(option).equals(option.initialValue()))
+                        .forEach(option -> changed.add(option.name()));
+            }
+        }
+        assertEquals(constant, changed);
     }
 
     /** Checks each system separately, because systems that share an option use it in different code. */

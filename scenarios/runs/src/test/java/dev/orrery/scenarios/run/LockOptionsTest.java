@@ -28,6 +28,17 @@ final class LockOptionsTest {
     }
 
     @ParameterizedTest
+    @MethodSource("dev.orrery.scenarios.run.LockRuns#systems")
+    void holderMayCrashWhileItHandsOver(String system) {
+        RunResult result = LockRuns.run("name: crash\nsystem: {name: "
+                + system.replace("options: {", "options: {release-on-stop: true, ")
+                + "}\nduration: 20s\nworkload: {name: leader-election, clients: 2}\n"
+                + "faults: [{stop: {target: holder, restart-after: 5s}, at: 2500ms},"
+                + " {kill: {target: {reporter: true}, restart-after: 2s}, when: {event: lock-handed-over}}]\n");
+        assertEquals(Verdict.PASS, result.outcome().verdict(), result.outcome()::toString);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "raft-lock, 1500ms, true",
         "raft-lock, 150ms, false",
