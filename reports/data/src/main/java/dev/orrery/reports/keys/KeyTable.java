@@ -4,6 +4,7 @@ import dev.orrery.reports.input.Anomalies;
 import dev.orrery.reports.input.Cells;
 import dev.orrery.reports.input.Delimiter;
 import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.input.LatencyUnit;
 import dev.orrery.reports.input.Lines;
 import dev.orrery.reports.input.Sample;
 import dev.orrery.reports.input.TextStream;
@@ -96,13 +97,17 @@ final class KeyTable extends LineKeys {
             return MISSING;
         }
         return IntStream.range(0, width)
-                .filter(column -> column != key && column != bytes)
+                .filter(column -> column != key && column != bytes && !hasTimeUnit(column))
                 .filter(column -> rows.stream().allMatch(row -> row.get(column).matches("\\d{1,9}")))
                 .filter(column -> IntStream.range(1, rows.size())
                         .anyMatch(row -> Integer.parseInt(rows.get(row).get(column))
                                 <= Integer.parseInt(rows.get(row - 1).get(column))))
                 .findFirst()
                 .orElse(MISSING);
+    }
+
+    private boolean hasTimeUnit(int column) {
+        return hasHeader && LatencyUnit.named(table.names().get(column).replaceAll(".*[_ (]|\\)$", "")) != null;
     }
 
     /** Returns whether a line is the heading of a single column of keys. */
