@@ -203,8 +203,8 @@ final class PlantedBugsTest {
     void withoutTheBugTheSameFaultsAreSurvived(String bug) throws IOException {
         String good = underRandomFaults(bug).replaceFirst("mutant: [A-Z0-9]+", "mutant: none");
         Path scenario = Files.writeString(folder.resolve("good.yaml"), good);
-        Outcome sweep = sweep(scenario, "--seeds", "20");
-        assertTrue(sweep.out().contains(" 0 failed, "), sweep::out);
+        Outcome sweep = sweep(scenario, "--seeds", "20", "--json");
+        assertEquals(0, JsonMapper.shared().readTree(sweep.out()).path("failed").asInt(-1), sweep::out);
     }
 
     private Outcome sweep(Path scenario, String... options) {
@@ -216,7 +216,9 @@ final class PlantedBugsTest {
 
     private static Path only(Path cases) throws IOException {
         try (Stream<Path> files = Files.list(cases)) {
-            return files.findFirst().orElseThrow();
+            return files.filter(file -> file.toString().endsWith(".yaml"))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 
