@@ -191,7 +191,7 @@ final class EventFields {
         for (RecordedEvent event : events) {
             Object value = event.get(name);
             if (value != null && types.computeIfAbsent(value, EventFields::type) == null) {
-                return Collections.emptyMap();
+                return new LinkedHashMap<>();
             }
         }
         return types;
