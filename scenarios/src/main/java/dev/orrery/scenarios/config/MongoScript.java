@@ -20,12 +20,16 @@ final class MongoScript {
     private static final Pattern URI = Pattern.compile("mongodb(?:\\+srv)?://\\S++");
     private static final Pattern OPTION = Pattern.compile("[?&](w|readPreference)=([\\w$]++)");
     private static final Pattern JOURNAL = Pattern.compile("[?&](j)ournal=([\\w$]++)");
+    private static final Pattern NO_MAJORITY = Pattern.compile("[?&]w=\\d");
 
     private static final int MAX_MATCHES = 100;
 
     private final Source source;
     private final String text;
     private final List<Setting> settings = new ArrayList<>();
+
+    /** The {@linkplain Setting#scope scope} of the next setting. Connection strings count down, so that they share none with a container. */
+    private int scope;
 
     private MongoScript(Source source) {
         this.source = source;
@@ -40,11 +44,20 @@ final class MongoScript {
         script.add(TIMEOUT, "", 0, end);
         script.add(MEMBER, "members.", 0, end);
         script.find(ADDED, 0, end).forEach(call -> script.add(FIELD, "members.", call.start(), call.end()));
-        script.find(URI, 0, end)
-                .forEach(uri ->
-                        List.of(OPTION, JOURNAL).forEach(option -> script.add(option, "", uri.start(), uri.end())));
         script.find(ARBITER, 0, end).forEach(call -> script.add("members.arbiterOnly", "true", call.start()));
+        script.find(URI, 0, end).forEach(script::addOptions);
         return script.settings;
+    }
+
+    /** Adds a connection string's options. Its write concern replaces the server's whole default, and applies to no other client. */
+    private void addOptions(MatchResult uri) {
+        scope--;
+        add(OPTION, "", uri.start(), uri.end());
+        add(JOURNAL, "", uri.start(), uri.end());
+        if (NO_MAJORITY.matcher(uri.group()).find()
+                && !JOURNAL.matcher(uri.group()).find()) {
+            add("j", "false", uri.start());
+        }
     }
 
     private List<MatchResult> find(Pattern pattern, int start, int end) {
@@ -63,6 +76,6 @@ final class MongoScript {
     private void add(String name, String value, int offset) {
         int index =
                 (int) text.chars().limit(offset).filter(each -> each == '\n').count();
-        settings.add(new Setting(name, value, source.file(), source.line(index), 0));
+        settings.add(new Setting(name, value, source.file(), source.line(index), scope));
     }
 }

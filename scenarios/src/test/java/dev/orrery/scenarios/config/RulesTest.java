@@ -190,6 +190,11 @@ final class RulesTest {
             redis-sentinel   | appendonly yes~no-appendfsync-on-rewrite yes               | no-appendfsync-on-rewrite
             redis-sentinel   | no-appendfsync-on-rewrite yes                              | ``
             mongodb-7        | URI=mongodb://a/db?readPreference=nearest                  | readPreference
+            mongodb-7        | db.adminCommand({defaultWriteConcern: {w: 1, j: true}})~URI=mongodb://a/db?w=1 | j
+            mongodb-7        | db.adminCommand({defaultWriteConcern: {w: 1, j: true}})~URI=mongodb://a/db | ``
+            mongodb-7        | db.adminCommand({defaultWriteConcern: {w: 'majority', j: true}})~URI=mongodb://a/db?w=majority | ``
+            mongodb-7        | A=mongodb://a/db?w=1~B=mongodb://a/db?w=majority           | w
+            mongodb-7        | A=mongodb://a/db?w=1~B=mongodb://a/db?w=1                  | ``
             mongodb-7        | URI=mongodb://a/db?readPreference=primary                  | ``
             kafka-3.9        | replicas: 2~default.replication.factor: 3                  | default.replication.factor=3
             kafka-3.9        | replicas: 3~default.replication.factor: 3                  | ``
