@@ -7,6 +7,7 @@ import dev.orrery.play.standin.CRC32C;
 import dev.orrery.play.standin.Fdlibm;
 import dev.orrery.play.standin.JdkMethods;
 import dev.orrery.play.standin.MessageDigest;
+import dev.orrery.play.standin.PlainNumbers;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
 import java.util.Locale;
@@ -14,6 +15,7 @@ import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.io.NumberInput;
 
 /** Stand-ins for parts of the JDK give the same results. */
 @Tag("long")
@@ -59,6 +61,17 @@ class StandInsTest {
             long x = random.next();
             long y = random.next() >> (i & 63);
             assertEquals(Math.multiplyHigh(x, y), JdkMethods.multiplyHigh(x, y), () -> x + " × " + y);
+        }
+    }
+
+    @Test
+    void largeIntegersAgree() {
+        for (int i = 0; i < 1000; i++) {
+            String text = random.next() + Long.toUnsignedString(random.next());
+            assertEquals(NumberInput.parseBigInteger(text, true), PlainNumbers.parseBigInteger(text, true));
+            assertEquals(
+                    NumberInput.parseBigIntegerWithRadix(text, 16, true),
+                    PlainNumbers.parseBigIntegerWithRadix(text, 16, true));
         }
     }
 
