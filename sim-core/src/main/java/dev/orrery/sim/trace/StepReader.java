@@ -155,7 +155,7 @@ final class StepReader {
     private TraceStep startWithoutTrigger(long id) {
         long cause = log.cause(id);
         if (!states.containsKey(trace.node(id)) && log.first() == 1) {
-            return start(id, "boots", false);
+            return start(id, TraceStep.BOOT, false);
         } else if (!log.has(cause)) {
             return start(id, "continues", false);
         } else if (log.kind(cause) == TraceKind.SEND) {

@@ -32,6 +32,8 @@ public record TraceStep(
         List<Integer> operations,
         List<DiskEvent> disk,
         boolean isCompletion) {
+    static final String BOOT = "boots";
+
     /**
      * A change of one value.
      *
@@ -68,6 +70,11 @@ public record TraceStep(
     /** Returns whether this is the start or end of a fault, or a crash. */
     public boolean isFault() {
         return node.isEmpty() || kind == TraceKind.CRASH;
+    }
+
+    /** Returns whether this is the node's first start. */
+    public boolean isBoot() {
+        return trigger.equals(BOOT);
     }
 
     /** Returns whether this step only finishes its cause: a disk operation completes, and the state stays the same. */

@@ -161,7 +161,7 @@ final class KeyTable extends LineKeys {
         long number = rest.number();
         if (number == table.firstLine() && possibleRequests != MISSING) {
             anomalies.doubt("each row was counted as one request, but " + name(possibleRequests)
-                    + " may have the number of requests; name it 'requests' or remove it, or add --requests-field "
+                    + " may have the number of requests; name it 'requests' or remove it. With 'balance', you can also add --requests-field "
                     + (possibleRequests + 1) + " or --requests-field none");
         }
         List<String> cells = table.row(line, rest);

@@ -52,8 +52,10 @@ public record CausalPast(
      * @param id its id in the trace
      * @param at virtual time in nanoseconds
      * @param text the description, without the time
+     * @param node the node; empty for a fault
+     * @param role the node's new role; empty for any other event
      */
-    public record Event(long id, long at, String text) {
+    public record Event(long id, long at, String text, String node, String role) {
         /** Returns the description with the exact time. */
         @Override
         public String toString() {
@@ -197,6 +199,7 @@ public record CausalPast(
     static Event event(Trace trace, long event) {
         long at = trace.time(event);
         String words = trace.words(event);
-        return new Event(event, at, words.substring(Durations.format(at).length() + 1));
+        return new Event(
+                event, at, words.substring(Durations.format(at).length() + 1), trace.node(event), trace.role(event));
     }
 }

@@ -118,7 +118,7 @@ final class KeySteps {
                     .mapToDouble(number -> clues.getOrDefault(number, 0.0))
                     .reduce(0, Math::max);
             scores[i] = (scores[i] + RARE_NUMBER * clue) * interest(i) + (step.isSetback() ? SETBACK : 0);
-            if (focus.isUnrelated(steps.get(i)) || (steps.get(i).trigger().equals("boots") && chain[i] == 0)) {
+            if (focus.isUnrelated(steps.get(i)) || (steps.get(i).isBoot() && chain[i] == 0)) {
                 scores[i] = -1;
             } else {
                 byShape.computeIfAbsent(step.shape(), first -> new ArrayList<>())

@@ -5,10 +5,8 @@ import dev.orrery.sim.check.Counted;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Merges equal events of several nodes into one line, such as <em>n1, n2 and n4 are each follower</em>. */
+/** Merges equal role changes of several nodes into one line, such as <em>n1, n2 and n4 are each follower</em>. */
 final class NodeGrouping {
-    private static final String IS = " is ";
-
     private NodeGrouping() {}
 
     static List<Event> group(List<Event> events) {
@@ -30,19 +28,11 @@ final class NodeGrouping {
         if (alike.size() == 1) {
             return first;
         }
-        List<String> nodes = alike.stream().map(NodeGrouping::node).toList();
-        String state = first.text().substring(node(first).length() + IS.length());
-        return new Event(first.id(), first.at(), Counted.listed(nodes) + " are each " + state);
+        String nodes = Counted.listed(alike.stream().map(Event::node).toList());
+        return new Event(first.id(), first.at(), nodes + " are each " + first.role(), first.node(), first.role());
     }
 
     private static boolean isAlike(Event one, Event other) {
-        String rest = one.text().substring(node(one).length());
-        return one.at() == other.at()
-                && rest.startsWith(IS)
-                && rest.equals(other.text().substring(node(other).length()));
-    }
-
-    private static String node(Event event) {
-        return event.text().split(" ", 2)[0];
+        return one.at() == other.at() && !one.role().isEmpty() && one.role().equals(other.role());
     }
 }

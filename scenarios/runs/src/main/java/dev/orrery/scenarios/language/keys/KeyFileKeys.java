@@ -45,18 +45,13 @@ final class KeyFileKeys {
                 keys.expected() + ", or a key file such as {file: access.log}", keys, reference, KeyFileKeys::load);
     }
 
-    /** Removes the last fix from a message of the key reader if it needs an option that only commands have. */
-    private static String withoutOptions(String message) {
-        return message.replaceFirst(", or \\w+ --.*", "");
-    }
-
     private static Loaded<Keys> load(InputFiles files, Values values, Scope scope)
             throws IOException, MeasurementException {
         KeySample sample = files.keys(values.get(FILE), values.find(FIELD));
         for (String warning : sample.warnings()) {
-            scope.problem(ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), withoutOptions(warning));
+            scope.problem(ProblemCode.PARTIAL_KEY_FILE, values.at(FILE), warning);
         }
-        sample.doubts().forEach(doubt -> files.omit(values.get(FILE) + ": " + withoutOptions(doubt)));
+        sample.doubts().forEach(doubt -> files.omit(values.get(FILE) + ": " + doubt));
         String numbered = scope.known(Facts.WORKLOAD)
                 .filter(workload -> !WorkloadHooks.of(workload).usesKeyNames())
                 .map(workload -> "; the workload " + workload.name() + " does not use the names of the keys")
