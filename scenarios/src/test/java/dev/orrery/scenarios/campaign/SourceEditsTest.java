@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,26 +47,26 @@ final class SourceEditsTest {
 
     @ParameterizedTest
     @MethodSource("edits")
-    void runFailsOnlyWithTheEdit(Path file, @TempDir Path classes, TestReporter reporter) throws IOException {
+    void runFailsOnlyWithTheEdit(Path file, @TempDir Path classes) throws IOException {
         List<String> lines = Files.readAllLines(file);
         Catalog edited = Catalog.of(EditedAlgorithms.compile(lines.get(0), lines.get(1), lines.get(2), classes));
         long recorded = Long.parseLong(lines.get(5));
         String failing = recorded == 0
                 ? Files.readString(Path.of(file.toString().replace(".txt", ".yaml")))
-                : find(MutantFamily.valueOf(lines.get(4)), edited, recorded, reporter);
+                : find(MutantFamily.valueOf(lines.get(4)), edited, recorded, file);
         assertTrue(fails(read(failing, edited)), failing);
         assertFalse(fails(read(failing, Catalog.onClassPath())), failing);
     }
 
     /** Returns a failing scenario of the campaign. The campaign starts from its first run only if the recorded run passes. */
-    private static String find(MutantFamily family, Catalog edited, long recorded, TestReporter reporter) {
+    private static String find(MutantFamily family, Catalog edited, long recorded, Path file) {
         Map<String, Scenario> scenarios = Campaign.scenarios(family, Mutants.NONE);
         scenarios.replaceAll(
                 (name, scenario) -> Campaign.withOpenDurations(read(ScenarioWriter.write(scenario), edited)));
         CampaignResult result = run(scenarios, new Campaign.RunRange(recorded - 1, 1));
         if (result.failure() == null) {
             result = run(scenarios, new Campaign.RunRange(0, RUNS));
-            reporter.publishEntry("first failing run", Long.toString(result.runs()));
+            System.out.println(file + ": change the first failing run to " + result.runs());
         }
         CampaignResult.Failure failure = result.failure();
         assertNotNull(failure);
