@@ -3,6 +3,7 @@ package dev.orrery.reports.latency;
 import static dev.orrery.reports.log.LoggedRequest.UNKNOWN;
 
 import dev.orrery.reports.input.InvalidLineException;
+import dev.orrery.reports.log.Endpoints;
 import dev.orrery.reports.log.LogField;
 import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.Memo;

@@ -1,6 +1,7 @@
 package dev.orrery.reports.sharing;
 
 import dev.orrery.reports.document.JsonReader;
+import dev.orrery.reports.log.Endpoints;
 import dev.orrery.reports.trace.Json;
 import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.language.InputNotes;
@@ -43,6 +44,7 @@ public final class Redaction {
     private final TreeMap<String, String> keys = new TreeMap<>();
     private final boolean isActive;
     private final String scenario;
+    private int numbered;
     private boolean isRewritten;
     private boolean isCollected;
     private boolean hasHistory;
@@ -51,7 +53,7 @@ public final class Redaction {
     public Redaction(String yaml) {
         isActive = PRIVATE.matcher(yaml).find()
                 || Secrets.PASSWORD.matcher(yaml).find()
-                || (yaml.contains("names") && !UrlSecrets.hide(yaml).equals(yaml));
+                || (yaml.contains("names") && !Endpoints.hideValue(yaml).equals(yaml));
         scenario = isActive ? rewrite(yaml) : yaml;
     }
 
@@ -143,7 +145,10 @@ public final class Redaction {
 
     private void addKey(String key) {
         if (isDistinctive(key)) {
-            keys.putIfAbsent(UrlSecrets.hideValue(key), "key-" + (keys.size() + 1));
+            // The runs of earlier releases have the raw path.
+            keys.putIfAbsent(
+                    Endpoints.hideValue(key),
+                    keys.computeIfAbsent(UrlSecrets.hideValue(key), _ -> "key-" + ++numbered));
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.reports.log.Endpoints;
 import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.plot.AxisLayout;

@@ -12,6 +12,7 @@ import dev.orrery.sim.workload.Workload;
 import dev.orrery.sim.workload.WorkloadConfig;
 import dev.orrery.sim.workload.WorkloadHooks;
 import dev.orrery.sim.workload.WorkloadProvider;
+import dev.orrery.sim.workload.shared.Requests;
 import java.util.List;
 
 /**
@@ -60,6 +61,12 @@ public record WorkloadSpec(
     /** Returns this workload with only its initial clients. */
     public WorkloadSpec withFixedClients() {
         return load instanceof Load.Open open ? withLoad(open.withClients(open.clients())) : this;
+    }
+
+    /** Returns whether the system receives keys that the user supplied, which may contain secrets. */
+    public boolean replaysKeys() {
+        return (provider instanceof Requests requests && requests.setsOwnPace())
+                || (hooks().usesKeyNames() && !keys.names().isEmpty());
     }
 
     /** Returns whether its requests and their arrivals allow an elastic load. */

@@ -250,7 +250,12 @@ final class PlantedTokenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"workload.keys.names=[\"/a?token=TOKEN\"]", "workload.keys={names:\t[\"/a?token=TOKEN\"]}"})
+    @ValueSource(
+            strings = {
+                "workload.keys.names=[\"/a?token=TOKEN\"]",
+                "workload.keys={names:\t[\"/a?token=TOKEN\"]}",
+                "workload.keys={names:\t[/reset/TOKENx81mZp55KdA9]}"
+            })
     void urlsInAnOverride(String value) throws IOException {
         write(
                 "own.yaml",
@@ -375,7 +380,9 @@ final class PlantedTokenTest {
 
     /** Returns one of four URLs, of which the first gets most requests. */
     private static String url(int request) {
-        return request % 10 < 3 ? "/cart;id=TOKEN?q=o'x&token=TOKEN" + request % 10 : "/feed?token=TOKEN";
+        return request % 10 < 3
+                ? "/cart/TOKENx81mZp55KdA9;id=TOKEN?q=o'x&token=TOKEN" + request % 10
+                : "/feed/TOKENx81mZp55KdA9?token=TOKEN";
     }
 
     private static String lines(IntFunction<String> line) {

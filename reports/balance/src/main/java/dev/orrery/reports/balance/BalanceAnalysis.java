@@ -6,7 +6,7 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.Assignment.Usage;
 import dev.orrery.reports.keys.KeyCounts;
-import dev.orrery.reports.latency.Endpoints;
+import dev.orrery.reports.log.Endpoints;
 import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.history.UrlSecrets;

@@ -75,6 +75,18 @@ class SameResultsTest {
         assertEquals(List.of(), different(all, "", folder));
     }
 
+    @Test
+    void tokensInReplayedKeysAreHiddenAsOnTheJvm(@TempDir Path folder) throws IOException {
+        String scenario = """
+                name: keys
+                duration: 2s
+                system: {name: raft-kv, nodes: 3}
+                workload: {name: register, rate: 5/s, keys: {names: [/reset/Q7x81mZp55KdA9, /help/getUserIDByName]}}
+                """;
+        Expected jvm = new Expected("locks/keys", scenario, comparable(PlayEngine.summary(scenario, SEED, true)));
+        assertEquals(List.of(), different(List.of(jvm), "", folder));
+    }
+
     /** JavaScript has no 64-bit integers, so its arithmetic is TeaVM's. */
     @Test
     void browsersWithoutWebAssemblyGcHaveThemToo(@TempDir Path folder) throws IOException {

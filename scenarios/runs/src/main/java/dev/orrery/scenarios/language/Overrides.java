@@ -33,8 +33,8 @@ public record Overrides(List<String> arguments) {
     public static final Overrides NONE = new Overrides(List.of());
 
     private static final Pattern ARGUMENT = Pattern.compile("[^\\s=.]+(\\.[^\\s=.]+)*=.*");
-    private static final Pattern PRIVATE =
-            Pattern.compile("\\.environment[.=]|environment['\" ]*:|arrivals[=: ]+\\[|keys\\.names="
+    private static final Pattern PRIVATE = Pattern.compile(
+            "\\.environment[.=]|environment['\" ]*:|arrivals[=: ]+\\[|keys\\.names=|keys[=: ]+\\{\\s*names"
                     + "|^(services|test)\\b.*\\b(command|prepare|run|verify|files)[.=:'\"]");
     private static final String COMMENT = "# " + OPTION + " ";
     private static final String REMOVED = "null";

@@ -4,7 +4,6 @@ import dev.orrery.scenarios.run.observe.OperationSteps;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.HistoryRequests;
-import dev.orrery.sim.history.UrlSecrets;
 import dev.orrery.sim.latency.CriticalPaths;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.RequestLedger;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +41,11 @@ public record ClientRecord(
         History history = setup.simulation().history();
         if (setup.scenario().workload().hooks().usesKeyNames()) {
             // The system needed the real keys, but the later stages only tell them apart.
-            history.replaceOperations(operation -> operation.key() instanceof String key
-                            && !UrlSecrets.hideValue(key).equals(key)
-                    ? operation.withValues(value -> value instanceof String text ? UrlSecrets.hideValue(text) : value)
-                    : operation);
+            UnaryOperator<String> filter = setup.urlFilter();
+            history.replaceOperations(operation ->
+                    operation.key() instanceof String key && !filter.apply(key).equals(key)
+                            ? operation.withValues(value -> value instanceof String text ? filter.apply(text) : value)
+                            : operation);
         }
         long now = setup.simulation().now();
         Optional<Clients> clients = kind.clients();

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.play;
 
+import dev.orrery.reports.log.Endpoints;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.WorkloadSpec;
@@ -76,16 +77,23 @@ final class RunSetup {
         passwords = scenario.system().provider() instanceof NativeSystem
                 ? scenario.system().passwords()
                 : null;
-        UnaryOperator<String> urls =
-                scenario.workload().hooks().usesKeyNames() ? UrlSecrets::hideValue : UrlSecrets::hide;
+        UnaryOperator<String> urls = urlFilter();
         Secrets hidden = passwords;
-        simulation.filterTrace(hidden == null ? urls : text -> urls.apply(hidden.hide(text)));
+        simulation.hideSecrets(hidden == null ? urls : text -> urls.apply(hidden.hide(text)));
         cluster = scenario.system().cluster();
         notes = new NoteRecorder(scenario.goals(), scenario.thresholds());
         observe();
         faults = new FaultInjector(FaultPlan.NONE, simulation, this::addServer);
         faults.electorates(hooks()::electorates);
         faults.dependsOn(hooks()::dependsOn);
+    }
+
+    /** Returns the filter for the secrets in this run's keys and messages. */
+    UnaryOperator<String> urlFilter() {
+        if (scenario.workload().replaysKeys()) {
+            return Endpoints::hideValue;
+        }
+        return scenario.workload().hooks().usesKeyNames() ? UrlSecrets::hideValue : UrlSecrets::hide;
     }
 
     /**

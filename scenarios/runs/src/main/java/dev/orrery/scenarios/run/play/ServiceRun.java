@@ -78,7 +78,7 @@ final class ServiceRun implements RunKind, Observer {
         rule = new CrashRule(simulation, faults);
         timeout = system.test().timeout();
         history = system.test().history() == null ? null : new TestHistory(system, simulation, setup.log(), cluster);
-        simulation.filterTrace(text -> UrlSecrets.hide(cluster.secrets().hide(text)));
+        simulation.hideSecrets(text -> UrlSecrets.hide(cluster.secrets().hide(text)));
     }
 
     @Override

@@ -1,6 +1,5 @@
-package dev.orrery.reports.latency;
+package dev.orrery.reports.log;
 
-import dev.orrery.reports.log.Memo;
 import dev.orrery.sim.history.UrlSecrets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +10,9 @@ public final class Endpoints {
     private static final int MAX_READABLE_ID = 12;
 
     private static final Pattern SEGMENT = Pattern.compile("(?<=/)(?<!://)[^/;]++");
+
+    /** A path segment in a sentence, without the punctuation after it. */
+    private static final Pattern SEGMENT_IN_TEXT = Pattern.compile("(?<=/)(?<!://)[\\w.%+-]*[\\w%+-]");
 
     /** An abbreviation, or words and small numbers between punctuation. Unlike in random text, each capital starts a syllable. */
     private static final Pattern WORDS = Pattern.compile(".{0,5}|@*+(?:[-_.:,+~*$(){}\\[\\] ]|[\\p{Ll}\\p{Lo}]{0,16}+"
@@ -28,7 +30,7 @@ public final class Endpoints {
     private final Memo<String> shown = new Memo<>(Endpoints::withoutId);
 
     /** Removes the queries, path parameters and credentials from the URLs in a label or a message. */
-    static String withoutTokens(String text) {
+    public static String withoutTokens(String text) {
         boolean mayBeUrl = text.contains("/") || text.contains("=");
         return mayBeUrl && (text.contains("?") || text.contains(";") || text.contains("@"))
                 ? SECRET.matcher(text).replaceAll("")
@@ -43,6 +45,14 @@ public final class Endpoints {
         return String.join("?", parts);
     }
 
+    /** Filters a key that a run replays, or a text that contains such keys. Filtering it again changes nothing. */
+    public static String hideValue(String value) {
+        String shown = UrlSecrets.hideValue(value);
+        return shown.indexOf('/') < 0
+                ? shown
+                : SEGMENT_IN_TEXT.matcher(shown).replaceAll(segment -> withoutToken(segment.group()));
+    }
+
     private static String withoutToken(String segment) {
         String name = EXTENSION.split(segment, 2)[0];
         boolean isToken = name.length() > MAX_READABLE_ID
@@ -52,12 +62,12 @@ public final class Endpoints {
     }
 
     /** Removes the tokens and IDs from the URLs in a message. */
-    String inMessage(String text) {
+    public String inMessage(String text) {
         return PATH.matcher(withoutTokens(text)).replaceAll(path -> Matcher.quoteReplacement(of(path.group())));
     }
 
     /** Replaces the IDs in a label such as {@code GET /users/7}. A label without a path stays as it is. */
-    String of(String label) {
+    public String of(String label) {
         int slash = label.indexOf('/');
         if (slash < 0 || (slash > 0 && label.charAt(slash - 1) != ' ' && !label.startsWith("//", slash))) {
             return label;
