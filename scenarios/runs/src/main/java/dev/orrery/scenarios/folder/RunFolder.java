@@ -168,7 +168,7 @@ public final class RunFolder implements AutoCloseable {
         while (Files.exists(path.resolve(aside(number)))) {
             number++;
         }
-        draft.writeBytes(aside(number), out -> Files.copy(path.resolve(SHRUNK), out));
+        draft.writeBytes(aside(number), out -> out.write(Files.readAllBytes(path.resolve(SHRUNK))));
         draft.remove(SHRUNK);
         draft.remove(SHRINKING);
         notices.add("the shrunk case of a different scenario with the same name was renamed to "
