@@ -59,6 +59,8 @@
     <api.sources>${project.build.directory}/api-sources</api.sources>
     <!-- Filled in by the coverage profile. -->
     <argLine/>
+    <!-- More options for the tests' JVMs. Surefire ignores an argLine on the command line. -->
+    <orrery.jvm/>
     <!-- The highest tier of the JIT compiler in tests. The long tests run long enough to gain from tier 4. -->
     <orrery.jit>1</orrery.jit>
     <!-- Modules with simulated code forbid more: nondeterminism. -->
@@ -454,7 +456,7 @@
               Without the optimising compiler, as in .mvn/jvm.config: in processes that end this soon it takes twice the time
               that everything else does.
             -->
-            <argLine>-XX:TieredStopAtLevel=${orrery.jit} @{argLine} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-XX:TieredStopAtLevel=${orrery.jit} @{argLine} ${orrery.jvm} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <statelessTestsetInfoReporter>
               <disable>${orrery.quiet}</disable>
             </statelessTestsetInfoReporter>
@@ -467,7 +469,7 @@
           <configuration>
             <forkCount>2</forkCount>
             <reuseForks>true</reuseForks>
-            <argLine>-XX:TieredStopAtLevel=1 @{argLine} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 @{argLine} ${orrery.jvm} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <!-- The page's commands take longest; so they begin first. -->
             <runOrder>reversealphabetical</runOrder>
             <groups>${orrery.tests}</groups>
