@@ -50,7 +50,8 @@ final class OtherPlatformsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void testsAreSkippedWithTheReason(boolean withAgent) throws Exception {
-        List<String> options = new ArrayList<>(Linux.isHost() ? List.of("-Dos.name=Mac OS X") : List.of());
+        String system = Linux.isHost() ? "Mac OS X" : System.getProperty("os.name");
+        List<String> options = new ArrayList<>(List.of("-Dos.name=" + system));
         if (withAgent) {
             options.add("-javaagent:" + Processes.agent());
         }

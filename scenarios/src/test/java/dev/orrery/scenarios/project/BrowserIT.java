@@ -63,6 +63,7 @@ final class BrowserIT {
                         List.of(
                                 ProjectFiles.java().toString(),
                                 "-XX:TieredStopAtLevel=1",
+                                "-Dos.name=" + System.getProperty("os.name"),
                                 "-jar",
                                 ProjectFiles.jar().toString(),
                                 "run",
