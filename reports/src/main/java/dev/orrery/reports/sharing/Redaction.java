@@ -145,7 +145,7 @@ public final class Redaction {
 
     private void addKey(String key) {
         if (isDistinctive(key)) {
-            // The runs of earlier releases have the raw path.
+            // The scenario has the raw path, and the results have its hash. Both get the same number.
             keys.putIfAbsent(
                     Endpoints.hideValue(key),
                     keys.computeIfAbsent(UrlSecrets.hideValue(key), _ -> "key-" + ++numbered));

@@ -364,7 +364,7 @@ public final class RequestReader {
     public List<String> doubts(long kept) {
         return Anomalies.areTooMany(unreadable, kept)
                 ? List.of("the load omits " + Counted.of(unreadable, "unreadable line")
-                        + "; correct or remove them, or specify their log format")
+                        + "; correct or remove them, or check the log format (--log-format in a command)")
                 : List.of();
     }
 
