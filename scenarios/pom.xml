@@ -140,6 +140,13 @@
                   </excludes>
                 </filter>
               </filters>
+              <relocations>
+                <!-- The benchmarks' copy must not replace the version that a user tests. -->
+                <relocation>
+                  <pattern>io.microraft</pattern>
+                  <shadedPattern>orrery.shaded.microraft</shadedPattern>
+                </relocation>
+              </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>dev.orrery.scenarios.cli.Orrery</mainClass>

@@ -7,6 +7,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <microraft.version>0.9</microraft.version>
   </properties>
 
   <dependencies>
@@ -16,12 +17,10 @@
       <version>0.8.0</version>
       <scope>provided</scope>
     </dependency>
-    <!-- The orrery program contains this library, so you need not add it to the CLASSPATH. -->
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
-      <version>0.9</version>
-      <scope>provided</scope>
+      <version>${microraft.version}</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -36,6 +35,25 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
+      </plugin>
+      <!-- Writes target/microraft.jar, for the CLASSPATH. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <executions>
+          <execution>
+            <phase>compile</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>microraft</includeArtifactIds>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

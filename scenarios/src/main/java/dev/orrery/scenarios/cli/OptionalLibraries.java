@@ -11,7 +11,6 @@ final class OptionalLibraries {
     /** The beginning of the sentence for each library, by the package of its classes. */
     private static final Map<String, String> NEEDS = Map.of(
             "org.jfree.", "chart files need the library org.jfree:jfreechart",
-            "io.microraft.", "this benchmark needs the library io.microraft:microraft",
             "dev.orrery.scenarios.bench.", "benchmarks need the library dev.orrery:bench");
 
     private OptionalLibraries() {}

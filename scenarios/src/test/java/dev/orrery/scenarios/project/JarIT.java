@@ -59,6 +59,18 @@ final class JarIT {
     }
 
     @Test
+    void jarCannotReplaceTheMicroRaftOfAUser() throws IOException {
+        try (JarFile jar = new JarFile(ProjectFiles.jar().toFile())) {
+            assertEquals(
+                    List.of(),
+                    jar.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.startsWith("io/microraft/"))
+                            .toList());
+        }
+    }
+
+    @Test
     void listOfLibrariesNamesEveryPackageOfTheJar() throws IOException {
         String list = Files.readString(Path.of("src/main/resources/META-INF/licenses/THIRD-PARTY.txt"));
         try (JarFile jar = new JarFile(ProjectFiles.jar().toFile())) {
