@@ -25,9 +25,6 @@ final class ProviderErrorMessages {
                     + Runtime.version().feature() + " (javac --release), or start Orrery with a newer Java"
                     + " (JAVA_HOME)";
         }
-        if (error instanceof NoClassDefFoundError && error.getCause() instanceof ClassNotFoundException missing) {
-            return "cannot find the class " + missing.getMessage() + "; add its library to the CLASSPATH";
-        }
         if (!(error instanceof ServiceConfigurationError) || error.getMessage() == null) {
             return null;
         }

@@ -56,14 +56,6 @@ final class ProviderErrorMessagesTest {
                 new StackOverflowError(), getClass().getClassLoader()));
     }
 
-    @Test
-    void failedInitializerIsNoMissingLibrary() {
-        Throwable error = new NoClassDefFoundError("Could not initialize class dev.example.Store")
-                .initCause(new ExceptionInInitializerError());
-
-        assertNull(ProviderErrorMessages.explain(error, getClass().getClassLoader()));
-    }
-
     /** Returns the explanation for a class path with this list of providers. */
     private @Nullable String explain(String providers) throws IOException {
         Path file = Files.createDirectories(folder.resolve("an own jar/META-INF/services"))

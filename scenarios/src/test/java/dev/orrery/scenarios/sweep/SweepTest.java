@@ -2,6 +2,7 @@ package dev.orrery.scenarios.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.folder.FolderException;
@@ -11,6 +12,7 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.system.SetupException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -136,6 +138,21 @@ final class SweepTest {
         assertTrue(
                 summary.failures().get(0).signature().toString().startsWith("crash: java.lang.NoClassDefFoundError"));
         assertEquals(Verdict.FAIL, summary.verdict());
+    }
+
+    @Test
+    void missingLibraryStopsTheSweepWithoutAVerdict() {
+        SetupException error = assertThrows(
+                SetupException.class, () -> Sweeps.sweep(Sweeps.CAREFUL + "checks: [tricky-library]\n", "4", 2));
+
+        assertTrue(error.getMessage().contains("com.example.Codec"), error::getMessage);
+    }
+
+    @Test
+    void missingClassOfOrreryIsNoMissingLibrary() throws FolderException {
+        Summary summary = new Summary(Sweeps.sweep(Sweeps.CAREFUL + "checks: [tricky-build]\n", "4", 2));
+
+        assertEquals(4, summary.failed());
     }
 
     @Test
