@@ -145,7 +145,7 @@ final class SweepTest {
         SetupException error = assertThrows(
                 SetupException.class, () -> Sweeps.sweep(Sweeps.CAREFUL + "checks: [tricky-library]\n", "4", 2));
 
-        assertTrue(error.getMessage().contains("com.example.Codec"), error::getMessage);
+        assertTrue(error.toString().contains("com.example.Codec"), error::toString);
     }
 
     @Test
