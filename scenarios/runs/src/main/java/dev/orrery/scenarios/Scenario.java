@@ -19,8 +19,9 @@ import java.util.function.Consumer;
  * @param description the purpose of the scenario; may be empty
  * @param system the system that the servers run
  * @param seed the default seed; empty to choose a random seed for each run
- * @param duration the duration of a run in virtual nanoseconds, greater than 0
- * @param warmUp the virtual time in nanoseconds after which latencies, outages and thresholds are measured
+ * @param duration the virtual nanoseconds in which the measured requests are due, greater than 0
+ * @param warmUp the virtual time in nanoseconds after which latencies, outages and thresholds are measured, or
+ *     {@link #UNTIL_FIRST_SUCCESS}
  * @param schedule the order of events; after a heal, events always happen in time order
  * @param network the properties of links
  * @param clock the clock skew and drift
@@ -63,6 +64,9 @@ public record Scenario(
     /** The maximum duration of a run: 30 days of virtual time, in nanoseconds. */
     public static final long MAX_DURATION = 30L * 24 * 3_600_000_000_000L;
 
+    /** The default warm-up, which excludes only the requests before the first success, and no outage. */
+    public static final long UNTIL_FIRST_SUCCESS = -1;
+
     /** Copies the lists. A scheduler that holds events back gets a fixed number of clients, because it sends no request on time. */
     public Scenario {
         workload = schedule.equals(Schedule.TIME) ? workload : workload.withFixedClients();
@@ -71,6 +75,11 @@ public record Scenario(
         goals = List.copyOf(goals);
         thresholds = List.copyOf(thresholds);
         notSimulated = List.copyOf(notSimulated);
+    }
+
+    /** Returns the nanoseconds that no metric covers; 0 without a written warm-up. */
+    public long fixedWarmUp() {
+        return Math.max(0, warmUp);
     }
 
     /** Returns this scenario with another name. */

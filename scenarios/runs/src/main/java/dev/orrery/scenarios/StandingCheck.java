@@ -42,12 +42,15 @@ public enum StandingCheck {
             "Each planned fault fires, and each message under 'network.deliveries' is sent. Otherwise the run is inconclusive. In a sweep,"
                     + " it is enough that each of them occurs in some seed. It is reported only if it is inconclusive."),
 
-    /** Is reported only if it is inconclusive. */
+    /** Is reported only if it does not pass. */
     WORKS_AT_THE_END(
             "works-at-the-end",
-            "The run does not end in an outage longer than 'workload.timeout', for all requests or for some keys or clients, nor with"
-                    + " several leaders after all faults have ended. Otherwise it is inconclusive, unless a threshold allows that end,"
-                    + " such as unavailable: \">= 0s\". It is reported only if it is inconclusive. A hunt relies on its other seeds."),
+            "The system works again after its faults: requests succeed for every zone, client and key, a job runs, and there is one"
+                    + " leader. If it does not work after 'duration', no further fault starts, the servers that the nemesis killed restart, and"
+                    + " the run continues. The system gets 30s after its last fault, or 'duration', or four times the longest duration in its"
+                    + " options, whichever is longest. It then fails. It is inconclusive if a fault remains, such as a permanent kill, a corrupted"
+                    + " disk or a clock jump, or if the run has grown to five times its events plus 500,000. A threshold can allow such an"
+                    + " end, such as unavailable: \">= 0s\". It is reported only if it does not pass. A hunt relies on its other seeds."),
 
     /** Runs always, and is reported only if it fails. */
     NO_EXCEPTION(
@@ -75,7 +78,7 @@ public enum StandingCheck {
         return null;
     }
 
-    /** Returns whether a check can only cast doubt on a pass. It never fails, and a result lists it only if it is inconclusive. */
+    /** Returns whether a result lists a check only if it prevents a pass. */
     public static boolean isDoubt(String name) {
         return name.equals(INPUTS_HONOURED.text) || name.equals(FAULTS_FIRE.text) || name.equals(WORKS_AT_THE_END.text);
     }

@@ -56,7 +56,7 @@ public final class RealProduct {
         List<String> values = new ArrayList<>();
         values.add("system={name: " + system + ", audit-writes: true}, nodes: " + nodes(model) + "}");
         // The product's profile no longer supplies these values.
-        values.add("warm-up=" + Durations.format(model.warmUp()));
+        values.add("warm-up=" + Durations.format(model.fixedWarmUp()));
         model.cpu()
                 .ifPresent(cpu -> values.add("cpu={cores: " + cpu.cores() + ", service-time: "
                         + Durations.format(Math.max(1, cpu.serviceTime().mean())) + "}"));

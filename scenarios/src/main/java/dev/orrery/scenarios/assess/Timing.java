@@ -37,7 +37,7 @@ public record Timing(long warmUp, long fault, long pause, long recovery) {
                 .orElse(0);
         long timeout = Math.min(longest, MAX_TIMEOUT + 1);
         return new Timing(
-                Math.max(election, cluster.warmUp() == 0 ? 3 * SECOND : cluster.warmUp()),
+                Math.max(election, cluster.fixedWarmUp() == 0 ? 3 * SECOND : cluster.fixedWarmUp()),
                 Math.max(10 * SECOND, 2 * timeout),
                 Math.min(10 * SECOND, failover / 5 * 4),
                 Math.max(15 * SECOND, timeout + timeout / 2));

@@ -50,7 +50,7 @@ public final class ComparisonState {
         variants.forEach(variant -> inputs.put(variant.name(), Fingerprint.of(variant.subject())));
         curves = variants.stream()
                 .map(variant -> variant.subject().scenario())
-                .map(scenario -> new VariantCurves(scenario.warmUp(), scenario.duration()))
+                .map(scenario -> new VariantCurves(scenario.fixedWarmUp(), scenario.duration()))
                 .toList();
     }
 

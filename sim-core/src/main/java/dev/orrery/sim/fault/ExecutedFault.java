@@ -29,6 +29,22 @@ public record ExecutedFault(String id, PlannedFault planned, long at, long until
         return planned.fault().action().behaviour().damage().compareTo(PermanentDamage.Degree.DAMAGED) >= 0;
     }
 
+    /** Returns whether the fault has a planned end. */
+    public boolean isTemporary() {
+        return planned.length() != null
+                || (planned.fault().action() instanceof ProcessFault.Shutdown kill && kill.restartAfter() != null);
+    }
+
+    /** Returns whether the system still suffers from the fault: it is active, or it has changed data or a clock, or removed a server. */
+    public boolean remains() {
+        FaultAction action = planned.fault().action();
+        return until == NEVER
+                || corrupts()
+                || action instanceof ClockFault.Jump
+                || action instanceof MembershipFault.RemoveNode
+                || action instanceof MembershipFault.ReplaceNode;
+    }
+
     /** Returns the end time in virtual nanoseconds, or {@code Long.MAX_VALUE} if the fault did not end. */
     public long activeUntil() {
         return until == NEVER ? Long.MAX_VALUE : until;

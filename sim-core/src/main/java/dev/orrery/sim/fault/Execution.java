@@ -25,6 +25,9 @@ final class Execution {
     private final List<String> missed = new ArrayList<>();
     private final List<String> heldBack = new ArrayList<>();
 
+    /** The random kills that were meant to be permanent, and that {@link #restartVictims} has ended. */
+    private final List<Occurrence> undone = new ArrayList<>();
+
     /** The virtual time at which the first random fault began or is due to begin, in nanoseconds. */
     long firstRandomAt = Long.MAX_VALUE;
 
@@ -46,7 +49,7 @@ final class Execution {
             @Nullable BudgetCheck budget,
             long key,
             @Nullable FaultOutcome outcome) {
-        if (context.isHealed()) {
+        if (!context.admitsFaults()) {
             return;
         }
         long now = context.simulation.now();
@@ -54,7 +57,7 @@ final class Execution {
         Resolved resolved = resolution.result();
         if (resolved == null) {
             if (outcome != null) {
-                outcome.missed(resolution.reasonWithFix());
+                outcome.missed(resolution.reason());
                 missed.add(planned.fault().kind() + " at " + Durations.format(now) + ": " + resolution.reason());
             }
             return;
@@ -155,6 +158,22 @@ final class Execution {
         }
     }
 
+    /** Restarts the nodes that a nemesis has killed permanently. */
+    void restartVictims() {
+        for (Occurrence occurrence : random) {
+            if (occurrence.fault.action() instanceof ProcessFault.Shutdown kill && kill.restartAfter() == null) {
+                // The events of this instant have run, and an executed plan can restart a node only before them.
+                occurrence.later(1, () -> {
+                    occurrence.nodes.stream()
+                            .filter(node -> !context.simulation.isRemoved(node))
+                            .forEach(context.simulation::restart);
+                    occurrence.over();
+                    undone.add(occurrence);
+                });
+            }
+        }
+    }
+
     /** Returns whether a lasting fault of a node, or of links that it may use, has not ended. */
     boolean stillAffects(NodeId node) {
         return occurrences.stream()
@@ -181,9 +200,10 @@ final class Execution {
     }
 
     void markInHistory() {
-        occurrences.stream()
-                .filter(occurrence -> occurrence.whyIneffective() != null)
-                .forEach(occurrence -> occurrence.actions.forEach(context.simulation.history()::markWithoutEffect));
+        for (Occurrence occurrence : occurrences) {
+            boolean hadEffect = occurrence.whyIneffective() == null;
+            occurrence.actions.forEach(action -> context.simulation.history().markEffect(action, hadEffect));
+        }
     }
 
     Map<String, String> withoutEffect() {
@@ -206,8 +226,11 @@ final class Execution {
         DurationRange length = occurrence.fault.lasts() && occurrence.length != Occurrence.OPEN
                 ? DurationRange.exactly(occurrence.length)
                 : null;
-        PlannedFault planned =
-                new PlannedFault(occurrence.fault, new Timing.At(occurrence.at - context.origin), length);
+        Fault fault = occurrence.fault.action() instanceof ProcessFault.Shutdown kill && undone.contains(occurrence)
+                ? kill.restartingAfter(DurationRange.exactly(occurrence.until - occurrence.at))
+                        .on(occurrence.fault.target())
+                : occurrence.fault;
+        PlannedFault planned = new PlannedFault(fault, new Timing.At(occurrence.at - context.origin), length);
         long until = occurrence.until == Occurrence.OPEN ? ExecutedFault.NEVER : occurrence.until;
         return new ExecutedFault(occurrence.id(), planned, occurrence.at, until, occurrence.nodes, occurrence.what);
     }

@@ -24,6 +24,7 @@ final class FaultContext {
 
     private final Map<NodeId, ActiveFaults> active = new TreeMap<>();
     private boolean healed;
+    private boolean isSettling;
 
     /** The virtual time from which the times in the plan count, in nanoseconds. */
     long origin;
@@ -70,5 +71,14 @@ final class FaultContext {
 
     void heal() {
         healed = true;
+    }
+
+    /** Returns whether a new fault may begin, which ends with the heal or when the run settles. */
+    boolean admitsFaults() {
+        return !healed && !isSettling;
+    }
+
+    void settle() {
+        isSettling = true;
     }
 }

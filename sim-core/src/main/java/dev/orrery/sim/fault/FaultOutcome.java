@@ -25,6 +25,10 @@ final class FaultOutcome {
         return planned.timing() instanceof Timing.When;
     }
 
+    PlannedFault planned() {
+        return planned;
+    }
+
     List<Occurrence> occurrences() {
         return occurrences;
     }

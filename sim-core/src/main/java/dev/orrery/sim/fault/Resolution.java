@@ -64,12 +64,6 @@ final class Resolution {
         return reason == null ? "no node matches " + fault.target() : reason;
     }
 
-    /** Returns the reason, with a fix if no node had the target's role. */
-    String reasonWithFix() {
-        String role = fault.target().role();
-        return reason() + (reason == null && role != null ? ". To wait for one, use 'when: {role: " + role + "}'" : "");
-    }
-
     /** Sets the reason why the fault cannot happen, and returns null. */
     @Nullable
     Resolved refuse(String why) {

@@ -6,8 +6,11 @@ import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Mix;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The schedule that decides when each planned or random fault starts. {@link Execution} then carries the fault out. */
 final class Schedule {
@@ -20,6 +23,9 @@ final class Schedule {
     private final Draws draws;
     private final List<Waiting> waiting = new ArrayList<>();
     private final List<FaultOutcome> outcomes = new ArrayList<>();
+
+    /** By planned fault, the start that waits until a node has the role of its target. A later repetition replaces it. */
+    private final Map<FaultOutcome, Runnable> vacant = new LinkedHashMap<>();
 
     Schedule(Simulation simulation, FaultContext context, Execution execution) {
         this.simulation = simulation;
@@ -36,8 +42,7 @@ final class Schedule {
         outcomes.add(outcome);
         if (planned.timing() instanceof Timing.At at) {
             context.agenda.begin(
-                    context.origin + at.time(),
-                    () -> execution.begin(planned, null, null, Draws.occurrence(key, 0), outcome));
+                    context.origin + at.time(), () -> begin(planned, null, Draws.occurrence(key, 0), outcome));
         } else if (planned.timing() instanceof Timing.Every every) {
             context.agenda.begin(context.origin + every.first(), () -> repeat(planned, every, key, 0, outcome));
         } else if (planned.timing() instanceof Timing.When when) {
@@ -45,12 +50,22 @@ final class Schedule {
         }
     }
 
+    /** Begins a planned fault that is due, or lets it wait if no node has the role of its target. */
+    private void begin(PlannedFault planned, @Nullable NodeId reporter, long key, FaultOutcome outcome) {
+        vacant.remove(outcome);
+        if (new TargetChoice(context).isVacant(planned.fault().target())) {
+            vacant.put(outcome, () -> begin(planned, reporter, key, outcome));
+        } else {
+            execution.begin(planned, reporter, null, key, outcome);
+        }
+    }
+
     private void repeat(PlannedFault planned, Timing.Every every, long key, long before, FaultOutcome outcome) {
-        if (context.isHealed()) {
+        if (!context.admitsFaults()) {
             return;
         }
         long occurrence = Draws.occurrence(key, before);
-        execution.begin(planned, null, null, occurrence, outcome);
+        begin(planned, null, occurrence, outcome);
         if (before + 1 < every.times()) {
             long next = simulation.now() + Choice.PERIOD.from(every.period(), occurrence);
             context.agenda.begin(next, () -> repeat(planned, every, key, before + 1, outcome));
@@ -73,7 +88,7 @@ final class Schedule {
     }
 
     private void nextEpisode(Nemesis nemesis, NemesisScript script, BudgetCheck budget, long deadline) {
-        if (context.isHealed()) {
+        if (!context.admitsFaults()) {
             return;
         }
         boolean isOwed = owesFault(deadline);
@@ -126,6 +141,9 @@ final class Schedule {
                 never.add(each.planned.fault().kind() + ": " + neverReported(each.trigger));
             }
         }
+        vacant.keySet().stream()
+                .filter(outcome -> outcome.occurrences().isEmpty())
+                .forEach(outcome -> never.add(outcome.planned().fault().kind() + ": " + neverFilled(outcome)));
         never.addAll(execution.missed());
         return never;
     }
@@ -133,6 +151,10 @@ final class Schedule {
     private String neverReported(Trigger trigger) {
         return "no node reported " + trigger
                 + (context.origin > 0 ? " after the test started" : context.isHealed() ? " before the heal" : "");
+    }
+
+    private static String neverFilled(FaultOutcome outcome) {
+        return "no node had the role " + outcome.planned().fault().target().role() + " after the fault was due";
     }
 
     /**
@@ -148,7 +170,7 @@ final class Schedule {
                         .filter(each -> each.outcome == outcome && each.fired == 0)
                         .map(each -> neverReported(each.trigger))
                         .findFirst()
-                        .orElse(tooLate);
+                        .orElse(vacant.containsKey(outcome) ? neverFilled(outcome) : tooLate);
                 IneffectiveFault fault = outcome.ineffective(neverDue);
                 if (fault != null) {
                     all.add(fault);
@@ -179,6 +201,11 @@ final class Schedule {
         @Override
         public void role(NodeId node, String role, long at) {
             context.roster.roleTimes.put(node, at);
+            if (!vacant.isEmpty()) {
+                context.agenda.begin(
+                        simulation.now() + TRIGGER_DELAY,
+                        () -> List.copyOf(vacant.values()).forEach(Runnable::run));
+            }
             reported(Trigger.Source.ROLE, node, role, "", 0);
         }
 
@@ -193,7 +220,7 @@ final class Schedule {
         }
 
         private void reported(Trigger.Source source, NodeId node, String name, String field, long value) {
-            if (context.isHealed()) {
+            if (!context.admitsFaults()) {
                 return;
             }
             for (int i = 0; i < waiting.size(); i++) {
@@ -209,7 +236,7 @@ final class Schedule {
             long after = Choice.AFTER.from(each.trigger.after(), occurrence);
             context.agenda.begin(
                     simulation.now() + Math.max(TRIGGER_DELAY, after),
-                    () -> execution.begin(each.planned, reporter, null, occurrence, each.outcome));
+                    () -> begin(each.planned, reporter, occurrence, each.outcome));
         }
     }
 }

@@ -45,6 +45,11 @@ final class TargetChoice {
                 key);
     }
 
+    /** Returns whether a target selects a role that no node has now. */
+    boolean isVacant(Target target) {
+        return target.role() != null && selected(target, null).isEmpty();
+    }
+
     /**
      * Returns the leaders or lock holders that took their role last, because a paused or isolated leader keeps reporting its role after it was deposed.
      * If the system has several groups of replicas, a leader is only compared with the leaders that belong to all of its groups.

@@ -481,10 +481,10 @@ public final class History {
         return Collections.unmodifiableList(faults);
     }
 
-    /** Records that the action with an index in {@link #faults} belongs to a fault that had no effect. */
+    /** Records whether the action with an index in {@link #faults} belongs to a fault that has had an effect so far. */
     @API(status = API.Status.INTERNAL)
-    public void markWithoutEffect(int action) {
-        withoutEffect.set(action);
+    public void markEffect(int action, boolean hadEffect) {
+        withoutEffect.set(action, !hadEffect);
     }
 
     /** Records that the latest action starts a fault with a planned end, which the run may not reach. */

@@ -4,7 +4,6 @@ import dev.orrery.sim.request.Request.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -27,46 +26,9 @@ public final class RequestLedger {
         this.end = end;
     }
 
-    /**
-     * Returns the ledger of a whole run. If the run ended in an outage that had already lasted longer than a request's timeout, that request
-     * is overdue, unless it has waited less than the fastest successful request.
-     */
+    /** Returns the ledger of a whole run. */
     public static RequestLedger of(List<Request> requests, long end) {
-        long lastSuccess = 0;
-        for (Request request : requests) {
-            boolean isAtWork = request.outcome() == Outcome.IN_PROGRESS && request.serviceTime() < 0;
-            lastSuccess = request.succeeded() || isAtWork ? Math.max(lastSuccess, request.endedAt()) : lastSuccess;
-        }
-        long outage = 0;
-        for (Request request : requests) {
-            if (request.dueAt() >= lastSuccess && request.timedOut()) {
-                outage = Math.max(outage, end - request.dueAt());
-            }
-        }
-        long lasted = outage;
-        RequestLedger ledger = new RequestLedger(requests, 0, end, end);
-        if (lasted == 0) {
-            return ledger;
-        }
-        long fastest = requests.stream()
-                .filter(Request::succeeded)
-                .mapToLong(Request::latency)
-                .min()
-                .orElse(0);
-        return ledger.assumingOverdue(
-                request -> lasted - request.workNanos() > request.timeout() && request.latency() >= fastest);
-    }
-
-    /** Returns the ledger as it would be if the matching requests in progress missed their deadlines. */
-    public RequestLedger assumingOverdue(Predicate<Request> condition) {
-        return map(request -> request.outcome() == Outcome.IN_PROGRESS && condition.test(request)
-                ? request.ending(request.endedAt(), Outcome.OVERDUE, request.workNanos())
-                : request);
-    }
-
-    /** Returns the ledger as it would be if the requests in progress finished at the recent rate; empty if they form no queue. */
-    public Optional<RequestLedger> drained() {
-        return Drain.of(all, end).map(this::with);
+        return new RequestLedger(requests, 0, end, end);
     }
 
     /** Returns the ledger with a change applied to each request. */
@@ -84,6 +46,11 @@ public final class RequestLedger {
     /** Returns the ledger of the matching requests. */
     public RequestLedger only(Predicate<Request> condition) {
         return with(select(all, condition));
+    }
+
+    /** Returns the ledger without the requests that arrived after the measured period. */
+    public RequestLedger withoutLater() {
+        return only(request -> request.arrivedAt() < until || until == end);
     }
 
     /** Returns a ledger of other requests in the same period. */
@@ -109,6 +76,11 @@ public final class RequestLedger {
     /** Returns the end of the measured period. */
     public long until() {
         return until;
+    }
+
+    /** Returns the end of the run, which may be later than the end of the measured period. */
+    public long end() {
+        return end;
     }
 
     /** Returns the requests that were sent at any time, in the order of their indices. */

@@ -8,7 +8,6 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The arrivals of an open loop that all clients share. Each client that becomes idle takes the earliest arrival that is left, so an arrival
@@ -24,7 +23,10 @@ final class ArrivalQueue {
     private final List<TimedRequest> log;
 
     private long taken;
-    private @Nullable List<Unsent> backlog;
+    /** The arrivals before {@link #backlogUntil} that no client has taken. All clients ask for their parts at the same time. */
+    private List<Unsent> backlog = List.of();
+
+    private long backlogUntil = -1;
 
     ArrivalQueue(Load.Open load, List<TimedRequest> log, LongSupplier seed) {
         this.clients = load.clients();
@@ -55,7 +57,8 @@ final class ArrivalQueue {
 
     /** Returns a client's equal part of the arrivals that no client took, as {@link ClientPace#unsent} does. */
     List<Unsent> unsent(int client, NavigableSet<Long> bounds, long until, int entries) {
-        if (backlog == null) {
+        if (until != backlogUntil) {
+            backlogUntil = until;
             backlog = log.isEmpty()
                     ? source.unsent(bounds, until, entries * clients)
                     : LongStream.range(taken, log.size())

@@ -158,7 +158,7 @@ final class ClientPace {
     }
 
     /**
-     * Returns the arrivals of an open loop that were due before a time and never sent. This uses up the pace.
+     * Returns the arrivals of an open loop that were due before a time and have not been sent.
      *
      * @param bounds the times that no batch may span
      * @param entries the approximate maximum length of the list. A longer backlog is divided into batches
@@ -169,7 +169,7 @@ final class ClientPace {
         }
         List<Unsent> unsent = new ArrayList<>(skipped);
         if (queue == null) {
-            addBacklog(unsent, open, bounds, until, entries);
+            copy().addBacklog(unsent, open, bounds, until, entries);
         } else if (turns.isEmpty()) {
             if (isPending) {
                 unsent.add(new Unsent(ordinal, arrivedAt, Math.min(droppedAt, downSince), 1));
@@ -178,6 +178,17 @@ final class ClientPace {
         }
         unsent.removeIf(arrival -> arrival.dueAt() >= until);
         return unsent;
+    }
+
+    /** Returns a pace at the same arrival, which can move ahead without affecting the client. */
+    private ClientPace copy() {
+        ClientPace copy = new ClientPace(load, client, seed, turns, null);
+        copy.ordinal = ordinal;
+        copy.arrivedAt = arrivedAt;
+        copy.isPending = isPending;
+        copy.downSince = downSince;
+        copy.droppedAt = droppedAt;
+        return copy;
     }
 
     private void addBacklog(List<Unsent> unsent, Load.Open open, NavigableSet<Long> bounds, long until, int entries) {

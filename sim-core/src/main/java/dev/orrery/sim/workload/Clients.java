@@ -21,6 +21,7 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The clients of one run, {@code c1}, {@code c2} and so on, and their shared state. */
@@ -232,8 +233,29 @@ public final class Clients {
         return accounts.values().stream().map(ClientLedger.Account::node).toList();
     }
 
+    /** Returns whether any request that was due before a virtual time in nanoseconds has neither ended nor missed its deadline. */
+    public boolean areAwaited(long dueBefore) {
+        return running().anyMatch(client -> client.isAwaited(dueBefore))
+                || (now() - dueBefore <= timeoutNanos
+                        && elastic.stream().anyMatch(client -> client.nextDueAt() < dueBefore));
+    }
+
+    /** Returns whether the load has ended, so that a longer run would have no further request, even if clients restart. */
+    public boolean haveFinished() {
+        return running().count() == accounts.size()
+                && running().noneMatch(LoadGenerator::isActive)
+                && elastic.stream().allMatch(client -> client.nextDueAt() == ClientPace.NEVER);
+    }
+
+    private Stream<LoadGenerator> running() {
+        return accounts.values().stream()
+                .map(client -> simulation.process(client.node()))
+                .filter(LoadGenerator.class::isInstance)
+                .map(LoadGenerator.class::cast);
+    }
+
     /**
-     * Returns every request that was due. Call this once, after the run, with the clients' workload and its mix.
+     * Returns every request that was due so far. Call this with the clients' workload and its mix.
      *
      * @param bounds the virtual times at which measured periods start or end, so that their counts are exact in any backlog
      */

@@ -24,6 +24,8 @@ final class ElasticClient {
     /** Whether a request waits because the initial client does not run, or no more clients may be added. */
     private boolean isWaiting;
 
+    private long nextDueAt;
+
     /**
      * Schedules the first request.
      *
@@ -51,7 +53,13 @@ final class ElasticClient {
         }
     }
 
+    /** Returns the virtual time in nanoseconds of the next request that no client has taken; {@link ClientPace#NEVER} if there is none. */
+    long nextDueAt() {
+        return nextDueAt < loadUntil ? nextDueAt : ClientPace.NEVER;
+    }
+
     private void schedule(long dueAt) {
+        nextDueAt = dueAt;
         long at = Math.max(dueAt, simulation.now());
         if (at < loadUntil) {
             // The second action follows all faults of that instant, whenever they were planned. Otherwise an executed

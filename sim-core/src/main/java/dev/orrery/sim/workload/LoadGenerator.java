@@ -40,7 +40,15 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
     /** Whether the load has ended, and the final reads come next. */
     private boolean isEnding;
 
+    private boolean isSleeping;
+
     private boolean isStopping;
+
+    /** The virtual time in nanoseconds at which the latest request was due. For a sequence, that is its first step. */
+    private long arrivedAt;
+
+    /** The virtual time in nanoseconds from which the timeout of the latest operation counts; -1 if it is meant to wait for longer. */
+    private long waitsFrom;
     /** The next final read; null before the first and after the last. */
     private @Nullable Invocation finalRead;
 
@@ -97,6 +105,24 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
     /** Returns whether no operation is in progress or due. */
     boolean isIdle() {
         return !recorder.isOpen() && plan.nextAt() > clients.now();
+    }
+
+    /** Returns whether a request that was due before a virtual time in nanoseconds has neither ended nor missed its deadline. */
+    boolean isAwaited(long dueBefore) {
+        long waited = clients.now() - Math.max(dueBefore, waitsFrom);
+        if (recorder.isOpen() || isSequence) {
+            return arrivedAt < dueBefore && waitsFrom >= 0 && waited <= clients.timeoutNanos();
+        }
+        return nextDueAt() < dueBefore && clients.now() - dueBefore <= clients.timeoutNanos();
+    }
+
+    /** Returns whether the client has an operation in progress, or will invoke another. */
+    boolean isActive() {
+        return recorder.isOpen() || isSleeping || nextDueAt() < ClientPace.AFTER_THE_RUN;
+    }
+
+    private long nextDueAt() {
+        return Math.min(loadAt, plan.nextAt());
     }
 
     /** Gives this idle client a request of an elastic load, which was due at a virtual time in nanoseconds. */
@@ -166,6 +192,7 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
         }
         if (sleep != Workload.BY_LOAD) {
             loadAt = ClientPace.NEVER;
+            isSleeping = true;
             host.after("sleep", sleep, this::slept);
             awaitNext();
             return;
@@ -187,6 +214,7 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
     }
 
     private void slept() {
+        isSleeping = false;
         loadAt = clients.now();
         pace.schedule(loadAt);
         if (!recorder.isOpen()) {
@@ -244,10 +272,10 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
         } else if (isSequence) {
             clients.markFollowUp(operation);
         }
-        cache.invoke(
-                invocation,
-                Durations.plus(workload.timeoutNanos(invocation, clients.timeoutNanos()), work),
-                new Recording(operation, invocation, isPlanned));
+        long timeout = workload.timeoutNanos(invocation, clients.timeoutNanos());
+        arrivedAt = isSequence ? arrivedAt : intendedAt;
+        waitsFrom = timeout > clients.timeoutNanos() || workload.isLongPoll(invocation.f()) ? -1 : intendedAt + work;
+        cache.invoke(invocation, Durations.plus(timeout, work), new Recording(operation, invocation, isPlanned));
     }
 
     private void completed(boolean wasPlanned, @Nullable Invocation unsuccessful) {

@@ -75,7 +75,12 @@ public sealed interface Replay {
         }
         End end = file.end();
         if (end == null || end.at() >= subject.scenario().duration()) {
-            return upTo(Long.MAX_VALUE, file, subject, progress);
+            Replay whole = upTo(Long.MAX_VALUE, file, subject, progress);
+            boolean wasInterruptedLate = end != null
+                    && end.at() > subject.scenario().duration()
+                    && whole instanceof Different different
+                    && different.recorded().contains("\"k\":\"end\"");
+            return wasInterruptedLate ? upTo(end.events(), file, subject, progress) : whole;
         }
         Replay replay = upTo(end.events(), file, subject, progress);
         // An event that throws is not counted, so the repeated run may have stopped just before it.
@@ -137,8 +142,9 @@ public sealed interface Replay {
      * @param subject the scenario in the folder of the result
      */
     static RunOptions optionsOf(RunResult recorded, Subject subject, RunOptions options) {
-        boolean complete = recorded.extent().virtualNanos()
-                        >= subject.scenario().duration()
+        boolean complete = (!recorded.outcome().interrupted()
+                        && recorded.extent().virtualNanos()
+                                >= subject.scenario().duration())
                 || recorded.checks().stream().anyMatch(check -> check.name().equals(StandingCheck.NO_EXCEPTION.text()));
         return options.keepGoing(recorded.source().keepGoing())
                 .maxEvents(complete ? Long.MAX_VALUE : recorded.extent().events());

@@ -388,7 +388,8 @@ public final class DriverKeys {
     /** Reports timeouts that are never reached, because a shorter one ends the operation or the attempt. */
     static void checkTimes(Values values, Scope scope) {
         DriverConfig driver = values.find(DRIVER);
-        Long timeout = values.find(WorkloadKeys.TIMEOUT);
+        // The default timeout outlasts the attempts.
+        Long timeout = values.has(WorkloadKeys.TIMEOUT) ? values.find(WorkloadKeys.TIMEOUT) : (Long) Long.MAX_VALUE;
         if (driver == null || timeout == null) {
             return;
         }

@@ -4,6 +4,7 @@ import dev.orrery.scenarios.language.form.Fact;
 import dev.orrery.scenarios.study.StudyProvider;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.workload.WorkloadProvider;
@@ -52,6 +53,9 @@ final class Facts {
 
     /** The number of clients. */
     static final Fact<Integer> CLIENTS = new Fact<>("clients");
+
+    /** The seed that the scenario specifies. */
+    static final Fact<Seed> SEED = new Fact<>("seed");
 
     /** The end of the run in virtual nanoseconds. */
     static final Fact<Long> END = new Fact<>("end");

@@ -219,7 +219,6 @@ public final class FaultKeys {
                 .exactlyOne(KINDS)
                 .exactlyOne(List.of(AT, EVERY, WHEN))
                 .unknownKeysAre(ProblemCode.UNKNOWN_FAULT, "fault")
-                .rule((values, scope) -> Limits.beforeTheEnd(values, scope, AT))
                 .rule(FaultKeys::checkStart)
                 .rule(FaultKeys::checkLength)
                 .rule(FaultKeys::checkReporter)
@@ -244,14 +243,14 @@ public final class FaultKeys {
     private static void checkStart(Values values, Scope scope) {
         Heal heal = scope.known(Facts.HEAL).orElse(null);
         Long at = values.find(AT);
-        if (heal != null
-                && at != null
-                && at > heal.at()
-                && at < scope.known(Facts.END).orElse(Long.MAX_VALUE)) {
+        if (heal != null && at != null && at > heal.at()) {
             scope.problem(
                     ProblemCode.TOO_LATE,
                     values.at(AT),
                     Durations.format(at) + " is after the heal, which is at " + Durations.format(heal.at()));
+        } else if (scope.known(Facts.SEED).isEmpty()) {
+            // The plan of one seed also has the faults that started while its last requests were in progress.
+            Limits.beforeTheEnd(values, scope, AT);
         }
         Every every = values.find(EVERY);
         long end = heal == null ? scope.known(Facts.END).orElse(Long.MAX_VALUE) : heal.at();

@@ -71,7 +71,6 @@ final class HealKeys {
             .key(CONVERGE_WITHIN)
             .shortForm(List.of(AT))
             .rule((values, scope) -> Limits.beforeTheEnd(values, scope, AT))
-            .rule(HealKeys::checkTimeLeft)
             .rule(HealKeys::checkCore)
             .make(values -> new Heal(values.get(AT), values.get(CORE), values.get(CONVERGE_WITHIN)));
 
@@ -83,20 +82,6 @@ final class HealKeys {
             core.items().stream()
                     .filter(YamlNode.Scalar.class::isInstance)
                     .forEach(name -> Vocabularies.SERVER.read(name, scope));
-        }
-    }
-
-    private static void checkTimeLeft(Values values, Scope scope) {
-        Long at = values.find(AT);
-        Long within = values.find(CONVERGE_WITHIN);
-        Long end = scope.known(Facts.END).orElse(null);
-        if (at != null && within != null && end != null && at < end && within > end - at) {
-            scope.problem(
-                    ProblemCode.NOTHING_AFTER_HEAL,
-                    values.at(AT),
-                    "only " + Durations.format(end - at)
-                            + " remain after the heal, less than converge-within, which is "
-                            + Durations.format(within));
         }
     }
 

@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.run.advise;
 
 import dev.orrery.scenarios.SystemSpec;
-import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.judge.JudgedRun;
@@ -30,7 +29,7 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
         MeasuredRun measured = judged.measured();
         PlayedRun played = measured.played();
         List<FaultWarning> warnings = new ArrayList<>();
-        startup(judged).ifPresent(warnings::add);
+
         if (!isHunt) {
             warnings.addAll(SettingWarnings.of(judged));
             warnings.addAll(FaultWarnings.of(judged));
@@ -66,18 +65,6 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
                 : new ExitReasons(exits).crashes().map(all -> "a program crashed after a fault: " + all);
 
         return crashes.map(text -> FaultWarning.ofSetting("crashes", text));
-    }
-
-    /** Returns a warning for the first threshold that failed only because of the first election. */
-    private static Optional<FaultWarning> startup(JudgedRun judged) {
-        List<Threshold> limits = judged.measured().played().scenario().thresholds();
-        Optional<FaultWarning> warning = Optional.empty();
-        for (int i = 0; i < judged.thresholds().size() && warning.isEmpty(); i++) {
-            if (judged.thresholds().get(i).verdict() == Verdict.FAIL) {
-                warning = SettingWarnings.startup(limits.get(i), judged.measured());
-            }
-        }
-        return warning;
     }
 
     private static @Nullable String programNotice(JudgedRun judged) {

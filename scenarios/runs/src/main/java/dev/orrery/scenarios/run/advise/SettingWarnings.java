@@ -1,19 +1,14 @@
 package dev.orrery.scenarios.run.advise;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.judge.Inputs;
 import dev.orrery.scenarios.run.judge.JudgedRun;
-import dev.orrery.scenarios.run.judge.ThresholdCheck;
 import dev.orrery.scenarios.run.measure.MeasuredRequests;
-import dev.orrery.scenarios.run.measure.MeasuredRun;
-import dev.orrery.scenarios.run.measure.MetricValues;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.Target;
-import dev.orrery.sim.request.Request;
 import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -94,36 +89,6 @@ final class SettingWarnings {
                                 "warm-up",
                                 "the " + fault.planned().fault().kind() + " at " + Durations.brief(fault.at())
                                         + " started during the warm-up, so the measurements can miss its cost: trigger it later, or set a shorter 'warm-up'"));
-    }
-
-    /** Warns if a missed limit would be met without the requests that were due before the first leader served any. */
-    static Optional<FaultWarning> startup(Threshold missed, MeasuredRun measured) {
-        MetricValues run = measured.metrics();
-        MeasuredRequests requests = measured.requests();
-        long servedAt = requests.ledger().all().stream()
-                .filter(Request::succeeded)
-                .mapToLong(Request::endedAt)
-                .reduce(Long.MAX_VALUE, Math::min);
-        long backlogUntil = requests.ledger().all().stream()
-                .filter(request -> request.dueAt() < servedAt)
-                .mapToLong(Request::endedAt)
-                .reduce(servedAt, Math::max);
-        boolean isStartup = missed.metric().kind().needsRequests()
-                && measured.played().scenario().system().electsLeader()
-                && servedAt > run.from(missed.metric())
-                && servedAt < run.until(missed.metric())
-                && requests.faults().stream().allMatch(fault -> fault.at() > backlogUntil);
-        if (!isStartup) {
-            return Optional.empty();
-        }
-        Threshold later = missed.during(servedAt, missed.metric().part().until());
-        return Optional.of(ThresholdCheck.of(later, measured))
-                .filter(result -> result.threshold().verdict() == Verdict.PASS)
-                .map(met -> FaultWarning.ofSetting(
-                        "warm-up",
-                        missed.metric().label()
-                                + " missed its limit only because of requests before the first leader responded at "
-                                + Durations.brief(servedAt) + ": to exclude them, set a longer 'warm-up'"));
     }
 
     private static Optional<FaultWarning> isolatedSeparately(Scenario scenario) {

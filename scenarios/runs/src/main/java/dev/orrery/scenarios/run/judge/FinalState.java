@@ -4,19 +4,25 @@ import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
-import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.measure.MeasuredRequests;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
+import dev.orrery.scenarios.run.measure.Unrecovered;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.JobRuns;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.request.Outages.Outage;
 import dev.orrery.sim.request.Request;
+import dev.orrery.sim.schedule.Schedule;
 import dev.orrery.sim.time.Durations;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The check {@link StandingCheck#WORKS_AT_THE_END}. A system that has stopped working violates no safety check. Times are in virtual nanoseconds. */
 final class FinalState {
@@ -26,78 +32,81 @@ final class FinalState {
     /** The number of periods in a row that a job must miss. A fault may cost a working job one period. */
     private static final int MIN_MISSED_PERIODS = 2;
 
-    /** The minimum time that a system gets to recover from random faults. */
-    private static final long RECOVERY_NANOS = 30_000_000_000L;
-
     private final MeasuredRun run;
     private final PlayedRun played;
-    private final long timeout;
     private final long end;
 
-    /** Something that does not work, and the threshold that would allow it. */
-    private record Finding(String what, MetricKind metric, String limit) {}
+    /** The time for which something must not have worked at the end. The test of services cannot settle, so it gets its whole timeout. */
+    private final long bound;
+
+    /** Something that does not work between two times, and the threshold that would allow it. */
+    private record Finding(String what, long from, long to, MetricKind metric, String limit) {}
 
     FinalState(MeasuredRun run) {
         this.run = run;
         played = run.played();
-        timeout = played.scenario().workload().timeout();
         end = played.endedAt();
+        bound = played.scenario().system().hasServices()
+                ? played.scenario().workload().timeout()
+                : Unrecovered.bound(played);
+    }
+
+    /** Returns whether something does not work that may still recover. */
+    boolean isOpen() {
+        List<Finding> findings = findings().toList();
+        return !findings.isEmpty() && findings.stream().noneMatch(this::hadItsTime);
     }
 
     /**
-     * Returns the inconclusive verdict; empty if the system works at the end, or the scenario allows that it does not.
+     * Returns the verdict; empty if the system works at the end, or the scenario allows that it does not.
      *
-     * @param isHunt whether a hunt drew the faults
+     * @param isHunt whether a hunt drew the faults and the timers, with which even a correct system need not recover
      */
-    Optional<CheckVerdict> doubt(boolean isHunt, Rerun rerun) {
-        return totalOutage()
-                .or(this::deadZone)
-                .or(this::deadKeys)
-                .or(this::missedPeriods)
-                .or(this::severalLeaders)
-                .map(finding -> verdict(finding, isHunt, rerun));
+    Optional<CheckVerdict> verdict(boolean isHunt, Verdicts verdicts) {
+        return findings()
+                .filter(finding -> finding.to() - finding.from() > bound)
+                .findFirst()
+                .map(finding -> isHunt ? Verdicts.omitted(CHECK, finding.what()) : verdict(finding, verdicts));
     }
 
-    /** Random faults may strike just before the end. Such a seed has not tested the final state, so a sweep relies on its other seeds. */
-    private CheckVerdict verdict(Finding finding, boolean isHunt, Rerun rerun) {
-        if (isHunt) {
-            return Verdicts.omitted(CHECK, finding.what());
-        } else if (recoversFromRandomFaults(rerun)) {
-            return Verdicts.omitted(
-                    CHECK, finding.what() + ", but the system recovers once the random faults stop: add a 'heal'");
-        }
-        return Verdicts.unknown(
-                CHECK,
-                finding.what() + "\nto allow this, add thresholds: {"
-                        + finding.metric().word() + ": \"" + finding.limit() + "\"}");
+    private CheckVerdict verdict(Finding finding, Verdicts verdicts) {
+        String fix = "\nto allow this, add thresholds: {" + finding.metric().word() + ": \"" + finding.limit() + "\"}";
+        return hadItsTime(finding) && !hasExcuse() && WorkloadJudge.hasWorked(played)
+                ? verdicts.failure(CHECK, finding.what() + ", although no fault remained" + fix, end)
+                : Verdicts.unknown(CHECK, finding.what() + fix);
     }
 
-    /** Returns whether a nemesis lasts until the end, and the system works again if the run continues without new faults. */
-    private boolean recoversFromRandomFaults(Rerun rerun) {
+    private boolean hadItsTime(Finding finding) {
+        return RecoveryTime.of(played).isSpentBetween(finding.from(), finding.to());
+    }
+
+    /** Returns whether something other than the system may keep it from working. Until a heal, another scheduler holds events back. */
+    private boolean hasExcuse() {
         Scenario scenario = played.scenario();
-        if (played.faults().random().isEmpty()
-                || scenario.faults().heal() != null
-                || scenario.system().hasServices()) {
-            return false;
-        }
-        Scenario longer = scenario.withFaults(played.faults().executedPlan())
-                .withDuration(Math.min(Scenario.MAX_DURATION, end + Math.max(RECOVERY_NANOS, end)))
-                .withCriteria(List.of(), List.of(), List.of());
-        RunResult later = rerun.run(longer, Long.MAX_VALUE).result();
-        return !later.outcome().interrupted()
-                && later.checks().stream().allMatch(check -> check.notExercised() != null);
+        return scenario.system().hasServices()
+                || played.faults().effective().stream().anyMatch(ExecutedFault::remains)
+                || (!scenario.schedule().equals(Schedule.TIME)
+                        && scenario.faults().heal() == null);
+    }
+
+    private Stream<Finding> findings() {
+        return Stream.<Supplier<Optional<Finding>>>of(
+                        this::totalOutage, this::deadZone, this::deadKeys, this::missedPeriods, this::severalLeaders)
+                .flatMap(search -> search.get().stream());
     }
 
     private Optional<Finding> totalOutage() {
-        long outage = finalOutage();
-        if (outage <= timeout || isAllowed(MetricKind.UNAVAILABLE::equals, "")) {
-            return Optional.empty();
-        }
-        return Optional.of(new Finding(
-                "no request succeeded in the last " + Durations.brief(outage), MetricKind.UNAVAILABLE, ">= 0s"));
+        return finalOutage()
+                .filter(_ -> !isAllowed(MetricKind.UNAVAILABLE::equals, ""))
+                .map(outage -> new Finding(
+                        "no request succeeded in the last " + Durations.brief(outage.length()),
+                        outage.from(),
+                        outage.to(),
+                        MetricKind.UNAVAILABLE,
+                        ">= 0s"));
     }
 
-    private long finalOutage() {
+    private Optional<Outage> finalOutage() {
         MeasuredRequests requests = run.requests();
         if (played.scenario().system().hasServices()) {
             // The test stops before the services are healed and verified, so only its requests after the last fault
@@ -107,33 +116,30 @@ final class FinalState {
                     .anyMatch(
                             operation -> operation.invokedAt() > until && operation.outcome() == Operation.Outcome.OK);
             return isVerified
-                    ? 0
+                    ? Optional.empty()
                     : requests.between(Math.min(played.faults().endedAt(), until), until)
-                            .unfinishedOutage();
+                            .finalOutage();
         }
         // Dead clients wait for nothing, but they do not show that the system works either.
         List<NodeId> clients = played.clients().ids().stream()
                 .filter(client -> played.faults().principal(client.name()).equals(client.name()))
                 .toList();
-        boolean areAllDown = !clients.isEmpty() && played.system().down().containsAll(clients);
-        return areAllDown
-                ? end
-                        - requests.ledger().all().stream()
-                                .filter(Request::succeeded)
-                                .mapToLong(Request::endedAt)
-                                .max()
-                                .orElse(0)
-                : requests.unfinishedOutage();
+        if (clients.isEmpty() || !played.system().down().containsAll(clients)) {
+            return requests.finalOutage();
+        }
+        long lastSuccess = requests.ledger().all().stream()
+                .filter(Request::succeeded)
+                .mapToLong(Request::endedAt)
+                .reduce(0, Math::max);
+        return Optional.of(new Outage(lastSuccess, end, /* answered= */ false));
     }
 
     private Optional<Finding> deadZone() {
-        for (String zone : run.metrics().zones()) {
-            if (run.requests().inZone(zone).unfinishedOutage() > timeout
-                    && !isAllowed(FinalState::isAboutOutages, zone)) {
-                return Optional.of(neverAgain("zone " + zone));
-            }
-        }
-        return Optional.empty();
+        return run.metrics().zones().stream()
+                .filter(zone -> !isAllowed(FinalState::isAboutOutages, zone))
+                .flatMap(zone -> run.requests().inZone(zone).finalOutage().stream()
+                        .map(outage -> neverAgain("zone " + zone, outage.from(), outage.to())))
+                .min(Comparator.comparingLong(Finding::from));
     }
 
     /** Also finds single clients, unless a threshold allows the outage of their zone. */
@@ -149,21 +155,24 @@ final class FinalState {
                 : run.requests()
                         .only(request -> !excused.contains(played.history().zoneOf(request.client())));
         return Optional.of(judged.unrecovered())
-                .filter(dead -> !dead.isEmpty())
-                .map(dead -> neverAgain(Counted.first(MAX_NAMES, dead)));
+                .filter(dead -> !dead.scopes().isEmpty())
+                .map(dead -> neverAgain(Counted.first(MAX_NAMES, dead.scopes()), dead.from(), dead.to()));
     }
 
-    private static Finding neverAgain(String scope) {
-        return new Finding(scope + " never succeeded again", MetricKind.ANSWERED, "<= 100%");
+    private static Finding neverAgain(String scope, long from, long to) {
+        return new Finding(scope + " never succeeded again", from, to, MetricKind.ANSWERED, "<= 100%");
     }
 
     private Optional<Finding> missedPeriods() {
         List<JobRuns.Period> periods = run.lock() instanceof JobRuns job ? job.periods() : List.of();
-        JobRuns last = new JobRuns(periods.subList(Math.max(0, periods.size() - MIN_MISSED_PERIODS), periods.size()));
-        if (last.missed() < MIN_MISSED_PERIODS || isAllowed(MetricKind.MISSED_PERIODS::equals, "")) {
+        List<JobRuns.Period> missed = periods.reversed().stream()
+                .takeWhile(period -> period.completed() + period.running() == 0)
+                .toList();
+        if (missed.size() < MIN_MISSED_PERIODS || isAllowed(MetricKind.MISSED_PERIODS::equals, "")) {
             return Optional.empty();
         }
-        return Optional.of(new Finding("the job missed its last periods", MetricKind.MISSED_PERIODS, ">= 0"));
+        return Optional.of(new Finding(
+                "the job missed its last periods", missed.getLast().dueAt(), end, MetricKind.MISSED_PERIODS, ">= 0"));
     }
 
     private Optional<Finding> severalLeaders() {
@@ -172,14 +181,15 @@ final class FinalState {
                 .notes()
                 .leaders()
                 .ongoing(end)
-                .filter(overlap ->
-                        end - Math.max(overlap.from(), played.faults().endedAt()) > timeout)
-                .filter(overlap -> run.metrics().unmetNeed(kind).isEmpty() && !isAllowed(kind::equals, ""))
+                .filter(_ -> played.faults().endedAt() <= end)
+                .filter(_ -> run.metrics().unmetNeed(kind).isEmpty() && !isAllowed(kind::equals, ""))
                 .map(overlap -> new Finding(
                         Counted.listed(overlap.nodes().stream()
                                         .map(NodeId::name)
                                         .toList()) + " were leaders from " + Durations.brief(overlap.from())
                                 + " to the end",
+                        Math.max(overlap.from(), played.faults().endedAt()),
+                        end,
                         kind,
                         ">= 0s"));
     }

@@ -76,7 +76,7 @@ public final class CapacityReport {
                 warmUpRemark(ledger),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),
-                played.system().hooks().backends(scenario.warmUp()));
+                played.system().hooks().backends(scenario.fixedWarmUp()));
     }
 
     /** Reports the requests of the warm-up that did not succeed in time, because no metric includes them. */
@@ -84,7 +84,7 @@ public final class CapacityReport {
         RequestCounts warmUp = ledger.between(0, ledger.from()).counts();
         long missed = warmUp.missed();
         String remark = "excludes the "
-                + (scenario.warmUp() == 0 ? "start" : "warm-up of " + Durations.format(scenario.warmUp()))
+                + (scenario.fixedWarmUp() == 0 ? "start" : "warm-up of " + Durations.format(scenario.fixedWarmUp()))
                 + ", in which " + Counted.of(missed, "request") + " did not succeed in time";
         return missed == 0 ? List.of() : List.of(remark);
     }

@@ -90,7 +90,7 @@ public final class FaultImpact {
         labels = new FaultLabels(played);
 
         this.metrics = metrics;
-        stretches = metrics.stretches();
+        stretches = new Stretches(metrics.faults(), played.measuredUntil());
         operation = metrics.mainOperation();
         f = MeasuredRequests.thresholdName(operation);
         slowFrom = Math.max(
@@ -132,7 +132,7 @@ public final class FaultImpact {
                 rows().stream().map(row -> period(row, isDetailed)).toList());
         played.faults().executed().stream()
                 .filter(fault ->
-                        played.faults().withoutEffect().containsKey(fault.id()) && fault.at() < played.endedAt())
+                        played.faults().withoutEffect().containsKey(fault.id()) && fault.at() < played.measuredUntil())
                 .forEach(fault -> periods.add(ImpactPeriod.withoutEffect(fault, labels.of(fault))));
         periods.sort(Comparator.comparingLong(ImpactPeriod::from));
         return new ImpactTable(
@@ -161,7 +161,8 @@ public final class FaultImpact {
 
     /** Returns the time without a fault, and then the stretches. The former includes each harmless stretch that follows a fault's end. */
     private List<Row> rows() {
-        List<List<Request>> divided = stretches.divide(metrics.ledger().all());
+        List<List<Request>> divided =
+                stretches.divide(metrics.ledger().withoutLater().all());
         List<Row> rows = new ArrayList<>();
         for (Stretch stretch : stretches.all) {
             rows.add(new Row(
@@ -413,8 +414,10 @@ public final class FaultImpact {
     private @Nullable String hitRate(Row row) {
         long warmUp = metrics.ledger().from();
         return row.joined().stream()
-                .map(stretch ->
-                        Lookups.between(played, Math.max(warmUp, stretch.from()), Math.max(warmUp, stretch.until())))
+                .map(stretch -> Lookups.between(
+                        played,
+                        Math.max(warmUp, stretch.from()),
+                        Math.max(warmUp, Math.min(stretch.until(), played.measuredUntil()))))
                 .reduce(Lookups::plus)
                 .flatMap(Lookups::hitRate)
                 .map(MetricKind.Unit.PERCENT::rounded)
@@ -439,7 +442,7 @@ public final class FaultImpact {
             return null;
         }
         long p99 = LatencyDistribution.of(timed).quantile(0.99);
-        return new Measured(p99, metrics.atLeastFrom(ledger, f, timed).orElse(Long.MAX_VALUE) <= p99);
+        return new Measured(p99, metrics.atLeastFrom(ledger, timed).orElse(Long.MAX_VALUE) <= p99);
     }
 
     /** Returns the requests by zone if the zones fared differently, or else by operation if the operations did. */

@@ -14,7 +14,6 @@ import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Links.Direction;
 import dev.orrery.sim.fault.NetworkFault.Partition;
-import dev.orrery.sim.fault.Timing;
 import dev.orrery.sim.network.Delivery;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.random.Seed;
@@ -86,12 +85,6 @@ public final class FaultReport {
 
     /** Returns the scenario with the executed faults in place of the planned ones, and with the seed of the run. */
     public static Scenario executed(Scenario scenario, Seed seed, FaultPlan plan) {
-        // A repeated fault can fire at the last instant, but a written fault must start before the end.
-        boolean endsWithFault =
-                plan.faults().stream().anyMatch(fault -> fault.timing().equals(new Timing.At(scenario.duration())));
-        return scenario.withName(scenario.name() + SUFFIX)
-                .withSeed(seed)
-                .withFaults(plan)
-                .withDuration(scenario.duration() + (endsWithFault ? 1 : 0));
+        return scenario.withName(scenario.name() + SUFFIX).withSeed(seed).withFaults(plan);
     }
 }

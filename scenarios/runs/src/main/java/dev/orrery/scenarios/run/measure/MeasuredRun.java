@@ -24,7 +24,6 @@ public record MeasuredRun(
 
     /** Measures a run. */
     public static MeasuredRun of(PlayedRun played) {
-
         WorkloadSpec workload = played.scenario().workload();
         LockUsage lock = workload.hooks()
                 .lockUsage(
@@ -32,12 +31,21 @@ public record MeasuredRun(
                         played.history(),
                         played.system().hooks().lockTerms(),
                         played.endedAt());
-        MeasuredRequests requests = MeasuredRequests.of(played, lock);
+        return of(played, MeasuredRequests.of(played, lock), lock);
+    }
+
+    private static MeasuredRun of(PlayedRun played, MeasuredRequests requests, @Nullable LockUsage lock) {
         return new MeasuredRun(
                 played,
                 requests,
                 lock,
                 new MetricValues(played, requests, played.roles().notes(), lock));
+    }
+
+    /** Measures a later record of this run. If it has the same record of the clients, their measurements stay. */
+    @SuppressWarnings("ReferenceEquality") // Comparing all requests would cost as much as measuring them.
+    public MeasuredRun updated(PlayedRun later) {
+        return later.clients() == played.clients() ? of(later, requests, lock) : of(later);
     }
 
     /** Returns the values of all metrics, even those without a threshold, given a recorder that observed the run. */

@@ -105,7 +105,7 @@ final class NoticeableOutages {
                             + "% of the " + Counted.of(counts.decided(), "request"),
                     period.faults(),
                     reason(own.from(), own.until()),
-                    harm.end() == requests.ledger().until() ? WITH_THE_RUN : "",
+                    harm.end() >= requests.ledger().until() ? WITH_THE_RUN : "",
                     longest(own.only(Request::missed).due())));
         }
         return partial;
@@ -124,7 +124,9 @@ final class NoticeableOutages {
     /** Describes the last end of a fault, or the last change to an exclusive role, before the first response. */
     private String end(Outages.Outage outage) {
         if (!outage.answered()) {
-            return outage.to() == played.endedAt() ? WITH_THE_RUN : "with its last request, so the recovery is unknown";
+            return outage.to() >= played.measuredUntil()
+                    ? WITH_THE_RUN
+                    : "with its last request, so the recovery is unknown";
         }
         Map.Entry<Long, String> last = turns.floorEntry(outage.to());
         if (last == null || last.getKey() <= outage.from()) {

@@ -100,7 +100,8 @@ public record ReportFigures(
                 outages.partial(impact),
                 impact,
                 ClientsByZone.of(played, requests),
-                AttemptFigures.of(history, played.clients().retries(), scenario.warmUp(), end),
+                AttemptFigures.of(
+                        history, played.clients().retries(), scenario.fixedWarmUp(), played.measuredUntil(), end),
                 FaultReport.of(played),
                 messages(played),
                 MetricFigures.of(played.system().metrics(), end),
@@ -115,7 +116,7 @@ public record ReportFigures(
     /** Returns the metrics by which the Fly.io challenges judge a solution; empty if there was no operation. */
     private static Optional<String> cost(PlayedRun played) {
         List<Operation> measured = played.history().operations().stream()
-                .filter(operation -> operation.intendedAt() >= played.scenario().warmUp())
+                .filter(operation -> operation.intendedAt() >= played.scenario().fixedWarmUp())
                 .toList();
         LatencyDistribution stable = LatencyDistribution.of(StableLatencies.of(measured, add -> true));
         MetricKind measure = MetricKind.MAELSTROM_MESSAGES;

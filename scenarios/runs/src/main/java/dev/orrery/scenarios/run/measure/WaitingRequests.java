@@ -47,11 +47,11 @@ final class WaitingRequests {
 
     final Spans<ExecutedFault> faultTimes;
     private final Spans<ExecutedFault> pauses;
-    final Stretches stretches;
+    private final Stretches stretches;
     private final long handOverNanos;
 
     private final PlayedRun played;
-    final long endedAt;
+    private final long endedAt;
 
     WaitingRequests(PlayedRun played) {
         this.played = played;

@@ -1,14 +1,13 @@
 package dev.orrery.scenarios.run.observe;
 
 import dev.orrery.sim.node.NodeId;
-import dev.orrery.sim.request.LatencyDistribution;
-import dev.orrery.sim.request.Outages;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The time by which replicas are behind: how long a command has been committed somewhere that a server does not know to be committed. The time
@@ -88,22 +87,25 @@ public final class ReplicaLag {
                 : at - Math.max(replica.upSince, committedAt[(int) replica.commit]);
     }
 
-    /** Returns the longest lag between two times, in nanoseconds; empty without commits. The run must not have ended before the later time. */
-    public Optional<Long> longest(long from, long until) {
-        long longest = samples.stream()
-                .mapToLong(sample -> Math.min(sample.at(), until) - Math.max(sample.at() - sample.lag(), from))
-                .reduce(Math.min(unfinished(until), until - from), Math::max);
+    /**
+     * Returns the longest lag behind the commits before {@code until}, in nanoseconds; empty without commits.
+     *
+     * @param followedUntil the time until which such a lag counts, at most the end of the run
+     */
+    public Optional<Long> longest(long from, long until, long followedUntil) {
+        long longest = Stream.concat(samples.stream(), unfinished(followedUntil))
+                .filter(sample -> sample.at() - sample.lag() < until)
+                .mapToLong(sample -> Math.min(sample.at(), followedUntil) - Math.max(sample.at() - sample.lag(), from))
+                .reduce(0, Math::max);
         return committed == 0 ? Optional.empty() : Optional.of(longest);
     }
 
-    /** Returns whether a replica was unusually far behind at the end of the run. Healthy replicas are always slightly behind. */
-    public boolean isStalled(long end) {
-        long median =
-                LatencyDistribution.of(samples.stream().mapToLong(Sample::lag)).median();
-        return unfinished(end) > Math.max(Outages.MIN_NANOS, Outages.MIN_MEDIANS * median);
+    /** Returns whether a replica was still behind a commit from before a time when the run ended. */
+    public boolean isBehind(long before, long end) {
+        return unfinished(end).anyMatch(sample -> sample.lag() > 0 && end - sample.lag() < before);
     }
 
-    private long unfinished(long at) {
-        return replicas.values().stream().mapToLong(replica -> lag(replica, at)).reduce(0, Math::max);
+    private Stream<Sample> unfinished(long at) {
+        return replicas.values().stream().map(replica -> new Sample(at, lag(replica, at)));
     }
 }

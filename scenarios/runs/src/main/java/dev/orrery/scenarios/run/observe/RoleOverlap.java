@@ -83,7 +83,7 @@ public final class RoleOverlap implements Observer {
     }
 
     /** Returns whether several nodes currently have the role. */
-    public boolean isOngoing() {
+    private boolean isOngoing() {
         return nodes.size() > 1;
     }
 
@@ -115,6 +115,14 @@ public final class RoleOverlap implements Observer {
         return overlaps.stream()
                 .mapToLong(overlap -> overlap.within(from, until))
                 .reduce(0, Math::max);
+    }
+
+    /** Returns the end of the overlap that is going on at a time, in nanoseconds, or else that time. An unfinished overlap never ends. */
+    public long endOfOverlapAt(long time) {
+        return overlaps.stream()
+                .filter(overlap -> overlap.from() < time)
+                .mapToLong(Overlap::to)
+                .reduce(time, Math::max);
     }
 
     /** Returns the longest overlap until the end of a run; empty if all were short and missed no threshold. */

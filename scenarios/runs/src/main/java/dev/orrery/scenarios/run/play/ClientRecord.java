@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,14 +38,6 @@ public record ClientRecord(
         OperationSteps steps) {
     static ClientRecord of(RunSetup setup, RunKind kind) {
         History history = setup.simulation().history();
-        if (setup.scenario().workload().hooks().usesKeyNames()) {
-            // The system needed the real keys, but the later stages only tell them apart.
-            UnaryOperator<String> filter = setup.urlFilter();
-            history.replaceOperations(operation ->
-                    operation.key() instanceof String key && !filter.apply(key).equals(key)
-                            ? operation.withValues(value -> value instanceof String text ? filter.apply(text) : value)
-                            : operation);
-        }
         long now = setup.simulation().now();
         Optional<Clients> clients = kind.clients();
         return new ClientRecord(

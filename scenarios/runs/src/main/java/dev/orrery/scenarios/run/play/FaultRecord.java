@@ -60,4 +60,12 @@ public record FaultRecord(
     public long endedAt() {
         return effective.stream().mapToLong(ExecutedFault::activeUntil).max().orElse(0);
     }
+
+    /** Returns the start of the first fault with an effect from a virtual time in nanoseconds on; {@code Long.MAX_VALUE} if there is none. */
+    public long nextStart(long from) {
+        return effective.stream()
+                .mapToLong(ExecutedFault::at)
+                .filter(at -> at >= from)
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
 }

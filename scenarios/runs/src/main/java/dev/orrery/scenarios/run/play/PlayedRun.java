@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of a finished run, which is all that the later stages see. Nothing in it changes after this stage. Times are in virtual
+ * The record of a run, which is all that the later stages see. Nothing in it changes after this stage. Times are in virtual
  * nanoseconds.
  *
  * @param broken the exception that ended the run; null if there was none
@@ -39,6 +39,11 @@ public record PlayedRun(
     /** Returns the operations of the clients. */
     public History history() {
         return clients.history();
+    }
+
+    /** Returns the time before which the measured requests were due. Only a run with built-in clients continues after it. */
+    public long measuredUntil() {
+        return course instanceof Course.OfWorkload ? Math.min(scenario.duration(), endedAt) : endedAt;
     }
 
     /** Returns what the system has recorded, and its leaders. If it gives no reason for a period, the processes that ended themselves are described. */

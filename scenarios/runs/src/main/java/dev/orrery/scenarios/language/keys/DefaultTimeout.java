@@ -1,0 +1,54 @@
+package dev.orrery.scenarios.language.keys;
+
+import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.SystemSpec;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.WorkloadSpec;
+import dev.orrery.sim.driver.DriverConfig;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** The timeout of clients whose scenario specifies none. It outlasts every wait that the scenario allows, so that it decides no verdict. */
+final class DefaultTimeout {
+    private DefaultTimeout() {}
+
+    /** Returns the timeout in nanoseconds, which is at least the workload's own default. */
+    static long of(SystemSpec system, WorkloadSpec workload, List<Threshold> thresholds, long duration) {
+        DriverConfig driver = workload.driver();
+        long longest = LongStream.concat(
+                        LongStream.of(
+                                repeated(
+                                        system.longestDuration(
+                                                option -> option.name().endsWith("timeout")),
+                                        1 + retries(system)),
+                                repeated(
+                                        driver.attemptTimeoutNanos(),
+                                        Math.max(1, driver.retry().maxAttempts()))),
+                        thresholds.stream()
+                                .filter(limit -> limit.metric().kind().isLatency())
+                                .mapToLong(limit -> allowedWait(limit, duration)))
+                .max()
+                .orElseThrow();
+        return Math.max(workload.timeout(), repeated(longest, 2));
+    }
+
+    /** A mean allows a few requests to wait for much longer than its limit. */
+    private static long allowedWait(Threshold limit, long duration) {
+        long nanos =
+                limit.limit().min(BigDecimal.valueOf(Scenario.MAX_DURATION)).longValue();
+        return limit.metric().kind() == MetricKind.MEAN ? Math.max(nanos, duration) : nanos;
+    }
+
+    private static long retries(SystemSpec system) {
+        return system.provider().options().stream()
+                .filter(option -> option.name().equals("retries"))
+                .mapToLong(option -> system.options().get(option) instanceof Long count ? count : 0)
+                .sum();
+    }
+
+    private static long repeated(long nanos, long times) {
+        return nanos > Scenario.MAX_DURATION / Math.max(1, times) ? Scenario.MAX_DURATION : nanos * times;
+    }
+}
