@@ -61,6 +61,12 @@ public abstract class Call {
         return deadline - host.clock().monotonic();
     }
 
+    /** A call that cannot be repeated ends with its attempt, so a short default must not end it long before its deadline. */
+    private long attemptNanos() {
+        long own = endpoints.attemptNanos;
+        return Math.min(timeLeft(), isRepeatable ? own : driver.attemptTimeout(Math.max(own, timeLeft() / 2)));
+    }
+
     /** Sends the next attempt. */
     public final void send() {
         if (timeLeft() <= 0) {
@@ -126,7 +132,7 @@ public abstract class Call {
             openAttempts++;
             endpoints.open.add(this);
             endpoints.sent(server);
-            host.request(server, message(), Math.min(timeLeft(), endpoints.attemptNanos), this);
+            host.request(server, message(), attemptNanos(), this);
             DriverConfig.Hedging hedging = driver.hedging();
             if (hedging != null && isRepeatable && position < hedging.maxAttempts()) {
                 host.after("hedge", hedging.delayNanos(), this::hedge);

@@ -57,6 +57,8 @@ final class HealKeys {
                     "The maximum time after the heal for which clients may get no response (the availability check)"
                             + " and replicas may differ (the convergence check).")
             .defaultValue(Durations.format(CONVERGE_NANOS))
+            .defaultDescription("at least 5s, and three times the longest lease or timeout of the system")
+            .alwaysWritten()
             .examples("1s", "1ms")
             .exampleSiblings("at: 1500ms");
 
@@ -75,6 +77,11 @@ final class HealKeys {
             .make(values -> new Heal(values.get(AT), values.get(CORE), values.get(CONVERGE_WITHIN)));
 
     private HealKeys() {}
+
+    /** Returns whether a heal specifies the time to converge. */
+    static boolean hasLimit(YamlNode heal) {
+        return heal.at(CONVERGE_WITHIN.name()) != null;
+    }
 
     /** Checks the names in the core. The heal is read before the faults, which can add servers, so this is a separate step. */
     static void checkServers(YamlNode heal, Scope scope) {

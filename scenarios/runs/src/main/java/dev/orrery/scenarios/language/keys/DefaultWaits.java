@@ -10,12 +10,21 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** The timeout of clients whose scenario specifies none. It outlasts every wait that the scenario allows, so that it decides no verdict. */
-final class DefaultTimeout {
-    private DefaultTimeout() {}
+/** The time limits that a scenario does not specify. Each outlasts the waits that the scenario allows, so that it decides no verdict. */
+final class DefaultWaits {
+    /** The names of the options for which a system waits before it gives up on a failed leader, holder or server. */
+    private static final String FAILOVER_TIMERS = "lease|ttl|lock-delay|failover-after|.*timeout";
 
-    /** Returns the timeout in nanoseconds, which is at least the workload's own default. */
-    static long of(SystemSpec system, WorkloadSpec workload, List<Threshold> thresholds, long duration) {
+    private DefaultWaits() {}
+
+    /** Returns the nanoseconds that a heal allows. A failover can start a timer again, and another timer can follow. */
+    static long convergeWithin(SystemSpec system) {
+        long timer = system.longestDuration(option -> option.name().matches(FAILOVER_TIMERS));
+        return Math.max(HealKeys.CONVERGE_NANOS, repeated(timer, 3));
+    }
+
+    /** Returns the clients' timeout in nanoseconds, which is at least the workload's own default. */
+    static long timeout(SystemSpec system, WorkloadSpec workload, List<Threshold> thresholds, long duration) {
         DriverConfig driver = workload.driver();
         long longest = LongStream.concat(
                         LongStream.of(

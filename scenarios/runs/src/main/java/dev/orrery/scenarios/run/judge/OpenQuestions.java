@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.judge;
 
+import dev.orrery.scenarios.run.play.Continuation;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Verdict;
@@ -14,28 +15,29 @@ import dev.orrery.sim.fault.Heal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The decision whether a run has to continue without new faults, because a check or a threshold cannot decide yet. */
-public final class Settling {
-    private Settling() {}
+/** The checks and thresholds that cannot decide yet, and for which a run has to continue. */
+public final class OpenQuestions {
+    /** The time after its duration in which a run waits for a value whose verdict is certain. */
+    private static final long EXACT_VALUE_NANOS = 30_000_000_000L;
 
-    /** Returns whether more time may change a verdict or a limited value, given the run so far. */
-    public static boolean isNeeded(MeasuredRun run) {
+    private OpenQuestions() {}
+
+    /** Returns how a run has to continue, given the run so far. */
+    public static Continuation need(MeasuredRun run) {
         PlayedRun played = run.played();
-        Heal heal = played.scenario().faults().heal();
-        if (heal != null && played.endedAt() - heal.at() < heal.convergeWithin()) {
-            return true;
+        if (played.scenario().thresholds().stream().anyMatch(limit -> isOpen(limit, run))) {
+            return Continuation.RUN_ON;
         }
-        if (RecoveryTime.of(played).isLongOver()) {
-            return false;
+        if (!WorkloadJudge.hasWorked(played) || RecoveryTime.of(played).isLongOver()) {
+            return Continuation.NONE;
         }
         Verdicts verdicts = new Verdicts(played, Progress.NONE);
         List<Verdict> outcomes = checksWithDeadlines(run).stream()
                 .map(check -> verdicts.of(check.name(), check).verdict())
                 .toList();
-        return !outcomes.contains(Verdict.FAIL)
-                && (played.scenario().thresholds().stream().anyMatch(limit -> isOpen(limit, run))
-                        || (WorkloadJudge.hasWorked(played)
-                                && (outcomes.contains(Verdict.INCONCLUSIVE) || new FinalState(run).isOpen())));
+        boolean isOpen = !outcomes.contains(Verdict.FAIL)
+                && (outcomes.contains(Verdict.INCONCLUSIVE) || new FinalState(run).isOpen());
+        return isOpen ? Continuation.SETTLING : Continuation.NONE;
     }
 
     private static List<HistoryCheck> checksWithDeadlines(MeasuredRun run) {
@@ -56,10 +58,15 @@ public final class Settling {
         return checks;
     }
 
-    /** A limit that expects harm needs no exact value once it is met. */
+    /** Returns whether a value is still growing. Once its verdict is certain, the run waits only for some time for the exact value. */
     private static boolean isOpen(Threshold limit, MeasuredRun run) {
-        return run.metrics().withZones(limit.metric()).stream().anyMatch(run.metrics()::isUnfinished)
-                && !(limit.expectsHarm()
-                        && ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.PASS);
+        if (run.metrics().withZones(limit.metric()).stream().noneMatch(run.metrics()::isUnfinished)) {
+            return false;
+        }
+        PlayedRun played = run.played();
+        return switch (ThresholdCheck.of(limit, run).threshold().verdict()) {
+            case INCONCLUSIVE -> true;
+            case PASS, FAIL -> !limit.expectsHarm() && played.endedAt() - played.measuredUntil() < EXACT_VALUE_NANOS;
+        };
     }
 }

@@ -1,0 +1,92 @@
+package dev.orrery.scenarios.defaults;
+
+import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.Scenario;
+import java.util.Objects;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.sim.random.Seed;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A longer run, with the same limits and {@code until}, gives the same values and verdicts, however late a fault starts. */
+@Tag("seeds")
+@Tag("slow")
+final class LongerRunTest {
+    private static final long DURATION_MILLIS = 6_000;
+
+    private static final List<Limit> LIMITS = List.of(
+            new Limit("op-latency.p50", "< 30ms"),
+            new Limit("op-latency.p95", "< 200ms"),
+            new Limit("op-latency.p99", "< 800ms"),
+            new Limit("op-latency.max", "< 400ms"),
+            new Limit("answered", ">= 99%"),
+            new Limit("failed", "< 2%"),
+            new Limit("throughput", "> 9/s"),
+            new Limit("unavailable", "< 700ms"));
+
+    private record Limit(String metric, String bound) {}
+
+    static LongStream seeds() {
+        return GeneratedScenario.seeds("0..23", "0..299");
+    }
+
+    /** Returns a scenario without its duration and thresholds, in which a fault starts 1 to 600 ms before the end. */
+    private static String lateFault(long seed) {
+        PlainScenario plain = new PlainScenario(seed);
+        long at = DURATION_MILLIS - plain.random.between(1, 600);
+        String timing = plain.random.below(3) == 0 ? "every: " + at / 2 + "ms" : "at: " + at + "ms";
+        return plain.head(plain.random.below(4) == 0) + "faults: ["
+                + plain.fault(timing, plain.random.between(200, 2_500)) + "]\n";
+    }
+
+    private static FinishedRun run(long seed, long millis, String period) {
+        String thresholds = LIMITS.stream()
+                .map(limit -> "%s: {limit: \"%s\"%s}".formatted(limit.metric, limit.bound, period))
+                .collect(Collectors.joining(", "));
+        String text = lateFault(seed) + "duration: " + millis + "ms\nthresholds: {" + thresholds + "}\n";
+        return Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(seed), RunOptions.LEAN);
+    }
+
+    private static List<String> verdicts(RunResult result) {
+        return result.thresholds().stream()
+                .map(limit -> limit.limit() + ": " + limit.value() + " " + limit.verdict())
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void longerRunGivesTheSameValuesAndVerdicts(long seed) {
+        RunResult run = run(seed, DURATION_MILLIS, "").result();
+        RunResult longer = run(seed, DURATION_MILLIS + 32_000, ", until: " + DURATION_MILLIS + "ms")
+                .result();
+
+        assertEquals(LIMITS.size(), run.thresholds().size());
+        assertEquals(verdicts(longer), verdicts(run), "seed " + seed + "\n" + lateFault(seed));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void planRepeatsTheRunBeyondItsDuration(long seed) {
+        String text = new PlainScenario(seed).head(false) + "duration: 6s\nnemesis: {profile: crashes, intensity: 90%}\n";
+        FinishedRun run = Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(seed), RunOptions.LEAN);
+        String plan = ScenarioWriter.write(run.executedScenario());
+
+        Scenario read = Objects.requireNonNull(ScenarioReader.read("plan", plan).scenario(), plan);
+
+        assertEquals(
+                run.result().extent().digest(),
+                Runs.run(Subject.of(read, plan), new Seed(seed), RunOptions.LEAN).result().extent().digest(),
+                plan);
+    }
+}
