@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.judge;
 
+import java.util.stream.Stream;
 import dev.orrery.scenarios.run.play.Continuation;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
@@ -25,7 +26,7 @@ public final class OpenQuestions {
     /** Returns how a run has to continue, given the run so far. */
     public static Continuation need(MeasuredRun run) {
         PlayedRun played = run.played();
-        if (played.scenario().thresholds().stream().anyMatch(limit -> isOpen(limit, run))) {
+        if (mayStartOutage(run) || played.scenario().thresholds().stream().anyMatch(limit -> isOpen(limit, run))) {
             return Continuation.RUN_ON;
         }
         if (!WorkloadJudge.hasWorked(played) || RecoveryTime.of(played).isLongOver()) {
@@ -38,6 +39,13 @@ public final class OpenQuestions {
         boolean isOpen = !outcomes.contains(Verdict.FAIL)
                 && (outcomes.contains(Verdict.INCONCLUSIVE) || new FinalState(run).isOpen());
         return isOpen ? Continuation.SETTLING : Continuation.NONE;
+    }
+
+    /** Returns whether the last requests of all clients or of a zone failed, but too recently to show whether an outage has started. */
+    private static boolean mayStartOutage(MeasuredRun run) {
+        return Stream.concat(Stream.of(""), run.metrics().zones().stream())
+                .map(run.requests()::inZone)
+                .anyMatch(requests -> requests.endsUnanswered() && requests.finalOutage().isEmpty());
     }
 
     private static List<HistoryCheck> checksWithDeadlines(MeasuredRun run) {

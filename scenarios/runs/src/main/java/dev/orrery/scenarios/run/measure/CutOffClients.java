@@ -22,9 +22,8 @@ final class CutOffClients {
      * Returns the requests without the waits of clients that were cut off; empty if no client was.
      *
      * @param principal returns the client that a stand-in sends requests for
-     * @param until the end of the measured period. Later requests are no evidence, because a shorter run lacks them
      */
-    static List<Request> without(List<Request> requests, Stretches stretches, UnaryOperator<String> principal, long until) {
+    static List<Request> without(List<Request> requests, Stretches stretches, UnaryOperator<String> principal) {
         if (stretches.all.size() == 1) {
             return List.of();
         }
@@ -33,7 +32,7 @@ final class CutOffClients {
         List<List<Request>> divided = stretches.divide(requests);
         for (int i = 0; i < divided.size(); i++) {
             Stretch stretch = stretches.all.get(i);
-            Set<String> cutOff = stretch.active().isEmpty() ? Set.of() : in(stretch, divided.get(i).stream().filter(request -> request.dueAt() < until).toList(), principal);
+            Set<String> cutOff = stretch.active().isEmpty() ? Set.of() : in(stretch, divided.get(i), principal);
             hasAny |= !cutOff.isEmpty();
             for (Request request : divided.get(i)) {
                 if (cutOff.isEmpty() || !cutOff.contains(principal.apply(request.client()))) {

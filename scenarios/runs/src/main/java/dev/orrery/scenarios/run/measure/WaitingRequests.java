@@ -129,8 +129,8 @@ final class WaitingRequests {
     }
 
     /** Omits the waits of the {@link CutOffClients}; empty if there are no such clients. */
-    List<Request> withoutCutOffClients(List<Request> waiting, long until) {
-        return CutOffClients.without(waiting, stretches, played.faults()::principal, until);
+    List<Request> withoutCutOffClients(List<Request> waiting) {
+        return CutOffClients.without(waiting, stretches, played.faults()::principal);
     }
 
     /** Omits the attempts to acquire a lock that one client held for most of their wait, as the attempts of a standby. */
