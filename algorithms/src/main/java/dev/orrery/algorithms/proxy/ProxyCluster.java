@@ -78,8 +78,8 @@ final class ProxyCluster implements Cluster, ClusterHooks {
     }
 
     @Override
-    public List<BackendLoad> backends(long from) {
-        return pool.all.stream().map(server -> traffic.load(server, from)).toList();
+    public List<BackendLoad> backends(long from, long until) {
+        return pool.all.stream().map(server -> traffic.load(server, from, until)).toList();
     }
 
     @Override

@@ -125,8 +125,8 @@ public interface ClusterHooks {
         return null;
     }
 
-    /** Returns the requests to each server behind a load balancer since a virtual time in nanoseconds, after the run. By default there are none. */
-    default List<BackendLoad> backends(long from) {
+    /** Returns the requests that a load balancer sent to each server in a period of virtual nanoseconds. By default there are none. */
+    default List<BackendLoad> backends(long from, long until) {
         return List.of();
     }
 }

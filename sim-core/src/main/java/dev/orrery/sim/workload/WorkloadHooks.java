@@ -43,6 +43,11 @@ public interface WorkloadHooks {
         return false;
     }
 
+    /** Returns whether a longer timeout would change what the workload does, so that its default stays the same. By default it would not. */
+    default boolean needsFixedTimeout() {
+        return false;
+    }
+
     /** Returns the keys under {@code workload} that have no effect on it, such as {@code keys} or {@code mix}. By default there are none. */
     default List<String> ignoredKeys() {
         return List.of();

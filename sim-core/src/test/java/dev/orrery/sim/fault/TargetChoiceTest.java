@@ -77,7 +77,9 @@ class TargetChoiceTest {
                 mode(Mode.FIXED_PERCENT, 19))) {
             TestCluster cluster = killing(target);
             assertEquals(List.of(), cluster.faults.executed());
-            assertEquals(List.of("kill at 1s: no node matches " + target), cluster.faults.neverFired());
+            assertEquals(
+                    List.of(target.role() == null ? "kill at 1s: no node matches " + target : "kill: no node had the role emperor after the fault was due"),
+                    cluster.faults.neverFired());
             assertEquals(
                     new TestCluster(7, 5, FaultPlan.NONE)
                             .run(SECOND)

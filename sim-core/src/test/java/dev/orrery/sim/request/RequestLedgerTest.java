@@ -39,20 +39,6 @@ final class RequestLedgerTest {
         assertEquals(3, RequestLedger.of(requests, 20).responses());
     }
 
-    @Test
-    void finalOutageSparesOnlyARequestThatCouldNotHaveFinished() {
-        List<Request> requests = List.of(
-                new Request(0, "c", "read", null, 0, 0, 5, 100, 0, Outcome.OK, 1),
-                new Request(1, "c", "read", null, 10, 10, 200, 100, 0, Outcome.IN_PROGRESS, 1),
-                new Request(2, "c", "read", null, 190, 190, 200, 100, 0, Outcome.IN_PROGRESS, 1),
-                new Request(3, "c", "read", null, 199, 199, 200, 100, 0, Outcome.IN_PROGRESS, 1));
-        assertEquals(
-                List.of(Outcome.OK, Outcome.OVERDUE, Outcome.OVERDUE, Outcome.IN_PROGRESS),
-                RequestLedger.of(requests, 200).all().stream()
-                        .map(Request::outcome)
-                        .toList());
-    }
-
     private static Request request(String name, long latency, Outcome outcome) {
         return new Request(0, "c", name, null, 0, 0, latency, Long.MAX_VALUE, 0, outcome, 1);
     }

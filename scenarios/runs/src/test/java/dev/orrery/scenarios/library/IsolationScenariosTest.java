@@ -157,15 +157,21 @@ final class IsolationScenariosTest {
         assertEquals(verdict, result.outcome().verdict(), () -> result.checks().toString());
     }
 
-    /** Six clients, each with one step and one pause of 300 ms at a time, end 6 transactions each in 2 s. */
+    /** Six clients, each with one step and one pause of 300 ms at a time, start 6 transactions each in 1.8 s. */
     @ParameterizedTest
     @CsvSource({"0, 36, 0", "100, 0, 36"})
     void clientEndsItsTransactionAfterItsPause(int rollbacks, long committed, long aborted) {
-        RunResult result = runRandom("serializable", "max-steps: 1, reads: 100, pause: 300ms, rollbacks: " + rollbacks);
+        RunResult result = run("""
+                name: random
+                system: %s
+                duration: 1800ms
+                workload: {name: list-append, clients: 6, think: 0s, options: {max-steps: 1, reads: 100, pause: 300ms, rollbacks: %d}}
+                checks: [serializable]
+                """.formatted(lockDb("serializable"), rollbacks));
 
         assertEquals(
                 List.of(committed, aborted),
-                List.of(result.operations().ok(), result.operations().fail()));
+                List.of(result.requests().counts().ok(), result.requests().counts().failed()));
     }
 
     private static void assertAnomaly(@Nullable String anomaly, RunResult result) {

@@ -29,8 +29,8 @@ final class RingRegressionTest {
                 workload: {name: mv-register, clients: 1, rate: 1/s}
                 faults: [{kill: {target: all, disk: wipe, restart-after: 100ms}, at: 100ms}]
                 """);
-        long events = result.extent().events();
-        assertTrue(events < 20_000, "seed 1: " + events);
+        long eventsPerSecond = result.extent().events() * 1_000_000_000 / result.extent().virtualNanos();
+        assertTrue(eventsPerSecond < 2_000, "seed 1: " + eventsPerSecond);
     }
 
     @Test

@@ -89,8 +89,8 @@ final class TransactionRecoveryTest {
                 faults: [{partition: {between: [n1, [n2, n3]]}, at: 1s}, {partition: {between: [n2, n3]}, at: 1s}]
                 """);
 
-        // Each of the 160 transactions may retry every 5 ms for 100 ms.
-        assertTrue(sent(run, "TakeTimestamp") <= 160 * 20, "seed 1");
+        // Each transaction may retry every 5 ms for 100 ms.
+        assertTrue(sent(run, "TakeTimestamp") <= run.history().size() * 20L, "seed 1");
     }
 
     @Test
@@ -107,7 +107,7 @@ final class TransactionRecoveryTest {
                 faults: [{partition: {between: [n1, [n2, n3]]}, at: 900ms}, {partition: {between: [n2, n3]}, at: 900ms}]
                 """);
 
-        // One request may be retried every 5 ms for 3 s.
-        assertTrue(sent(run, "ConfirmIntents") <= 600, "seed 1");
+        // One request may be retried every 5 ms, from 1 s on.
+        assertTrue(sent(run, "ConfirmIntents") <= run.result().extent().virtualNanos() / 5_000_000 - 200, "seed 1");
     }
 }

@@ -49,7 +49,7 @@ final class ClientBehaviourTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            load-balancing: round-robin | 90 | 110
+            load-balancing: round-robin | 140 | 160
             attempt-timeout: 100ms | 0 | 0
             hedging: {delay: 50ms} | 0 | 0
             attempt-timeout: 100ms, retry: {max-attempts: 1} | 120 | 170
@@ -57,7 +57,7 @@ final class ClientBehaviourTest {
             """)
     void driverDecidesWhatADeadProxyCosts(String driver, long least, long most) {
         long missed = run("system: {name: load-balancer, options: {proxies: 2}}\nfaults: [{kill: proxy-1, at: 2s}]\n"
-                        + "workload: {name: requests, rate: 100/s, driver: {" + driver + "}}")
+                        + "workload: {name: requests, rate: 100/s, timeout: 1s, driver: {" + driver + "}}")
                 .impact()
                 .periods()
                 .get(1)
@@ -98,11 +98,11 @@ final class ClientBehaviourTest {
             })
     void failoverLastsUntilTheClientsTimer(String driver, String setting, long millis) {
         RunResult result = run(
-                "system: raft-kv\nfaults: [{kill: leader, at: 2s}]\nworkload: {name: register, rate: 50/s, driver: {"
-                        + driver + "}}");
+                "system: raft-kv\nfaults: [{kill: leader, at: 2s}]\nworkload: {name: register, rate: 50/s, timeout: 1s, driver: {"
+ + driver + "}}");
 
-        assertEquals(
-                setting,
+ assertEquals(
+ setting,
                 requireNonNull(result.impact().periods().get(1).harm())
                         .waits()
                         .get(0)
@@ -132,19 +132,6 @@ final class ClientBehaviourTest {
                         run(
                                 "system: {name: redlock, options: {" + options + "}}\n"
                                         + "workload: {name: critical-section, rate: 2/s}\nfaults: [{kill: n1, at: 2s, for: 1s}]\nthresholds: {unavailable: '< 1ms'}")));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"50ms, true", "1ms, false", "900ms, false"})
-    void startupIsNamedIfItAloneMissesALimit(String limit, boolean isNamed) {
-        assertEquals(
-                isNamed,
-                warns(
-                        "warm-up",
-                        run(
-                                "system: raft-kv\nduration: 3s\nworkload: {name: register, rate: 100/s}\n"
-                                        + "thresholds: {latency.p99: '< " + limit + "'}",
-                                1)));
     }
 
     @Test

@@ -78,7 +78,7 @@ final class LoadBalancerTest {
                 + " {stop: {node: n1, restart-after: 1s}, at: 3s}";
         assertEquals(
                 120,
-                run(pool("max-fails: 0, servers: [a shared, b, c]", STEADY, faults))
+                run(pool("max-fails: 0, servers: [a shared, b, c]", STEADY, faults) + "warm-up: 0s")
                         .requests()
                         .ledger()
                         .counts()
@@ -214,10 +214,7 @@ final class LoadBalancerTest {
     void errorResponsesFailRequestsUnlessTheyAreRetried(String options, long ok) {
         assertEquals(
                 ok,
-                run(pool(options, STEADY, "{errors: {node: n3}, at: 0s}"))
-                        .result()
-                        .operations()
-                        .ok());
+                run(pool(options, STEADY, "{errors: {node: n3}, at: 0s}")).requests().ledger().counts().ok());
     }
 
     @Test
@@ -284,8 +281,8 @@ final class LoadBalancerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1s, PASS", "1m, INCONCLUSIVE"})
-    void requestsThatHangAtTheEndMayStillFail(String pause, Verdict verdict) {
+    @CsvSource({"1s, PASS", "1m, FAIL"})
+    void requestsThatHangAtTheEndCountWithTheirOutcome(String pause, Verdict verdict) {
         FinishedRun run =
                 run(pool("", STEADY, "{pause: n1, at: 5s, for: " + pause + "}") + "thresholds: {failed: < 1%}");
 

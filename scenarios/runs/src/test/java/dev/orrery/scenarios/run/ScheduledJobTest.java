@@ -132,9 +132,9 @@ final class ScheduledJobTest {
     }
 
     @Test
-    void periodWhoseRunIsInProgressAtTheEndIsNotMissed() {
+    void runThatIsInProgressAtTheEndCompletes() {
         JobRuns job = job(schedule(CENTRAL, 2, "length: 9s", ""));
-        assertEquals(List.of(4L, 3L, 1L, 0L), List.of(job.runs(), job.completed(), job.running(), job.missed()));
+        assertEquals(List.of(4L, 4L, 0L, 0L), List.of(job.runs(), job.completed(), job.running(), job.missed()));
     }
 
     @Test
@@ -151,8 +151,8 @@ final class ScheduledJobTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             48s     | {kill: {node: n1}, at: 38s}         | FAIL
-            48s     | {kill: {nodes: [c1, c2]}, at: 38s}  | INCONCLUSIVE
-            40500ms | {pause: {node: n1}, at: 38s, for: 9s} | INCONCLUSIVE
+            48s     | {kill: {nodes: [c1, c2]}, at: 38s}  | FAIL
+            40500ms | {pause: {node: n1}, at: 38s, for: 9s} | FAIL
             48s     | {kill: {node: c1}, at: 38s}         | PASS
             40s     | {kill: {node: n1}, at: 38s}         | PASS
             40001ms | ''                                  | PASS

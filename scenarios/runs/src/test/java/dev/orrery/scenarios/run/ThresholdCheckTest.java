@@ -128,9 +128,9 @@ final class ThresholdCheckTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            pause: {target: leader}, at: 4s, for: 5s        | several-leaders: "< 2s"                 | INCONCLUSIVE
+            pause: {target: leader}, at: 4s, for: 5s        | several-leaders: "< 2s"                 | FAIL
             partition: {target: leader}, at: 2s, for: 1s    | several-leaders: "< 2s"                 | PASS
-            partition: {target: follower}, at: 4s, for: 5s  | replica-lag: "< 2s"                     | INCONCLUSIVE
+            partition: {target: follower}, at: 4s, for: 5s  | replica-lag: "< 2s"                     | FAIL
             partition: {target: follower}, at: 2s, for: 1s  | replica-lag: "< 2s"                     | PASS
             partition: {target: follower}, at: 1s, for: 3s  | replica-lag: {limit: "< 1s", until: 3s} | FAIL
             partition: {target: follower}, at: 3s, for: 2s  | replica-lag: {limit: "< 1s", until: 3s} | PASS
@@ -206,8 +206,8 @@ final class ThresholdCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"> 3s, '', INCONCLUSIVE", "> 1s, '', PASS", "< 1s, '', FAIL", "> 3s, ', for: 500ms', FAIL"})
-    void lowerBoundMissesOnlyALimitThatItHasPassed(String limit, String end, Verdict verdict) {
+    @CsvSource({"> 3s, '', PASS", "> 1s, '', PASS", "< 1s, '', FAIL", "> 3s, ', for: 500ms', FAIL"})
+    void outageIsFollowedUntilItDecidesALimit(String limit, String end, Verdict verdict) {
         assertEquals(verdict, run("""
                 name: limits
                 system: raft-kv

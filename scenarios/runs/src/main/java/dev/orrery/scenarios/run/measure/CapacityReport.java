@@ -76,7 +76,7 @@ public final class CapacityReport {
                 warmUpRemark(ledger),
                 servers.stream().map(this::load).toList(),
                 hotKeys(),
-                played.system().hooks().backends(scenario.fixedWarmUp()));
+                played.system().hooks().backends(scenario.fixedWarmUp(), played.measuredUntil()));
     }
 
     /** Reports the requests of the warm-up that did not succeed in time, because no metric includes them. */

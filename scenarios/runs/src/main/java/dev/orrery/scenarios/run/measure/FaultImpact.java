@@ -417,7 +417,7 @@ public final class FaultImpact {
                 .map(stretch -> Lookups.between(
                         played,
                         Math.max(warmUp, stretch.from()),
-                        Math.max(warmUp, Math.min(stretch.until(), played.measuredUntil()))))
+                        Math.max(warmUp, stretch.until())))
                 .reduce(Lookups::plus)
                 .flatMap(Lookups::hitRate)
                 .map(MetricKind.Unit.PERCENT::rounded)

@@ -10,13 +10,7 @@ record Lookups(long hits, long misses) {
 
     /** Counts the lookups of the requests that were sent in a period of virtual nanoseconds. */
     static Lookups between(PlayedRun played, long from, long until) {
-        Lookups since = since(played, from);
-        Lookups later = since(played, until);
-        return new Lookups(since.hits - later.hits, since.misses - later.misses);
-    }
-
-    private static Lookups since(PlayedRun played, long time) {
-        return played.system().hooks().backends(time).stream()
+        return played.system().hooks().backends(from, Math.min(until, played.measuredUntil())).stream()
                 .map(server -> new Lookups(server.hits(), server.misses()))
                 .reduce(new Lookups(0, 0), Lookups::plus);
     }

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.measure;
 
+import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.observe.NoteRecorder;
@@ -46,6 +47,11 @@ public record MeasuredRun(
     @SuppressWarnings("ReferenceEquality") // Comparing all requests would cost as much as measuring them.
     public MeasuredRun updated(PlayedRun later) {
         return later.clients() == played.clients() ? of(later, requests, lock) : of(later);
+    }
+
+    /** Returns how the clients used a lock, without the periods of a job that were due after the scenario's duration. */
+    public @Nullable LockUsage measuredLock() {
+        return lock instanceof JobRuns job ? job.between(0, played.scenario().duration() - 1) : lock;
     }
 
     /** Returns the values of all metrics, even those without a threshold, given a recorder that observed the run. */
