@@ -77,13 +77,14 @@ record Behaviour(
                 Degree.NONE);
     }
 
-    /** Returns the same behaviour for a fault that has an effect only if all of these happen. */
-    Behaviour needing(Impact... impacts) {
-        return watched(fault -> {
-            for (Impact impact : impacts) {
-                impact.watch(fault);
-            }
-        });
+    /** Returns the same behaviour for a fault that touches nothing unless this happens. */
+    Behaviour needing(Impact impact) {
+        return watched(fault -> fault.ineffectiveIf(impact.watch(fault)));
+    }
+
+    /** Returns the same behaviour for a fault that the system ignores unless this happens. It takes place either way. */
+    Behaviour ignoredWithout(Impact impact) {
+        return watched(fault -> fault.ignoredIf(impact.watch(fault)));
     }
 
     /** Returns the same behaviour with a step that runs first, and sets up {@link Occurrence#ineffectiveIf}. */

@@ -59,7 +59,7 @@ public sealed interface ClockFault extends FaultAction {
                             nodes -> "the clock of " + nodes + " is off by " + Durations.format(by),
                             (fault, node) -> fault.simulation.jumpClock(node, by),
                             (fault, node) -> fault.simulation.jumpClock(node, -by))
-                    .needing(Impact.WALL_CLOCK_READ);
+                    .ignoredWithout(Impact.WALL_CLOCK_READ);
         }
     }
 
@@ -83,7 +83,7 @@ public sealed interface ClockFault extends FaultAction {
                             nodes -> "the clock of " + nodes + " drifts by " + ppm + "ppm",
                             (fault, node) -> fault.simulation.driftClock(node, ppm),
                             (fault, node) -> fault.simulation.driftClock(node, -ppm))
-                    .needing(Impact.CLOCK_USE);
+                    .ignoredWithout(Impact.CLOCK_USE);
         }
     }
 
@@ -104,7 +104,7 @@ public sealed interface ClockFault extends FaultAction {
                             "clock-jump",
                             nodes -> "the clock of " + nodes + " jumps by " + Durations.format(by),
                             (fault, node) -> fault.simulation.jumpClock(node, by))
-                    .needing(Impact.LATER_WALL_CLOCK_READ);
+                    .ignoredWithout(Impact.LATER_WALL_CLOCK_READ);
         }
     }
 
@@ -130,7 +130,7 @@ public sealed interface ClockFault extends FaultAction {
                             nodes -> "the clock of " + nodes + " jumps to and fro by " + Durations.format(by)
                                     + " every " + Durations.format(period),
                             fault -> new Jumps(this, fault).effect)
-                    .needing(Impact.WALL_CLOCK_READ);
+                    .ignoredWithout(Impact.WALL_CLOCK_READ);
         }
 
         /** The jumps of one strobe. All its clocks jump together. */
@@ -151,7 +151,7 @@ public sealed interface ClockFault extends FaultAction {
                 effect = new Effect.OnNodes(fault.nodes, node -> jump(node, isOffset ? -strobe.by : 0));
                 jump();
                 LongSupplier total = fault.untilEnd(this::countReads);
-                fault.ineffectiveIf(() -> wasReadWithOffset || (isOffset && total.getAsLong() > reads)
+                fault.ignoredIf(() -> wasReadWithOffset || (isOffset && total.getAsLong() > reads)
                         ? null
                         : "the wall clock was read only while it was correct");
             }

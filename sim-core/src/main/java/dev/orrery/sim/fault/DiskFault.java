@@ -15,6 +15,7 @@ import dev.orrery.sim.fault.ProcessFault.Kill;
 import dev.orrery.sim.fault.Resolution.Resolved;
 import dev.orrery.sim.random.Probability;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,19 @@ public sealed interface DiskFault extends FaultAction {
                             "disk-read-error",
                             nodes -> percent + " of the reads from the disk of " + nodes + " fail",
                             node -> node.disk().readErrors(node.chance(ReadError.class, ReadError::percent)))
-                    .needing(Impact.FAILED_READ);
+                    .watched(ReadError::watch);
+        }
+
+        /** Lets the fault take place on any disk with data, because many servers read their data only when they start. */
+        private static void watch(Occurrence fault) {
+            Supplier<@Nullable String> noFailure = Impact.FAILED_READ.watch(fault);
+            if (fault.nodes.stream()
+                    .allMatch(node ->
+                            fault.simulation.diskFaults(node).syncedFiles().isEmpty())) {
+                fault.ineffectiveIf(noFailure);
+            } else {
+                fault.ignoredIf(noFailure);
+            }
         }
     }
 
@@ -138,7 +151,8 @@ public sealed interface DiskFault extends FaultAction {
                             "disk-ignored-sync",
                             nodes -> percent + " of the syncs of the disk of " + nodes + " are ignored",
                             node -> node.disk().ignoreSyncs(node.chance(IgnoredSync.class, IgnoredSync::percent)))
-                    .needing(Impact.IGNORED_SYNC, Impact.LATER_DATA_LOSS)
+                    .needing(Impact.IGNORED_SYNC)
+                    .ignoredWithout(Impact.LATER_DATA_LOSS)
                     .damaging(Degree.DAMAGED);
         }
     }
@@ -162,7 +176,7 @@ public sealed interface DiskFault extends FaultAction {
                             nodes -> "the disk of " + nodes + " rots by " + bits + (bits == 1 ? " bit" : " bits")
                                     + (file == null ? "" : " in " + file),
                             (fault, node) -> fault.simulation.diskFaults(node).bitRot(bits, file))
-                    .needing(Impact.LATER_DISK_READ)
+                    .ignoredWithout(Impact.LATER_DISK_READ)
                     .damaging(Degree.DAMAGED);
         }
 
@@ -217,7 +231,8 @@ public sealed interface DiskFault extends FaultAction {
                             "disk-misdirected",
                             nodes -> percent + " of the writes to the disk of " + nodes + " land elsewhere",
                             node -> node.disk().misdirect(node.chance(Misdirected.class, Misdirected::percent)))
-                    .needing(Impact.MISDIRECTED_WRITE, Impact.LATER_DISK_READ)
+                    .needing(Impact.MISDIRECTED_WRITE)
+                    .ignoredWithout(Impact.LATER_DISK_READ)
                     .damaging(Degree.DAMAGED);
         }
     }

@@ -28,6 +28,9 @@ final class FaultContext {
     /** The virtual time from which the times in the plan count, in nanoseconds. */
     long origin;
 
+    /** The virtual time at which the test's load ended, in nanoseconds. A fault that starts later is not part of the test. */
+    long testEndedAt = Long.MAX_VALUE;
+
     FaultContext(Simulation simulation, Newcomers newcomers) {
         this.simulation = simulation;
         this.newcomers = newcomers;

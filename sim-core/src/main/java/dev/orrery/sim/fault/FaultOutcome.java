@@ -43,7 +43,7 @@ final class FaultOutcome {
     }
 
     /**
-     * Returns why the fault has had no effect; null if it had an effect at least once.
+     * Returns why the fault has not taken place; null if it took place at least once.
      *
      * @param neverDue the reason to give if the fault was never due
      */
@@ -51,7 +51,7 @@ final class FaultOutcome {
     IneffectiveFault ineffective(String neverDue) {
         String reason = null;
         for (Occurrence occurrence : occurrences) {
-            String absence = occurrence.whyIneffective();
+            String absence = occurrence.whyOmitted();
             if (absence == null) {
                 return null;
             }

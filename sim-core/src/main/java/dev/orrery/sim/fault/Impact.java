@@ -6,6 +6,8 @@ import dev.orrery.sim.metrics.Counter;
 import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Something that must happen on at least one target of a fault for the fault to have an effect. */
 enum Impact {
@@ -38,15 +40,15 @@ enum Impact {
         this.absence = absence;
     }
 
-    /** Starts to watch the targets of a fault. Call this before the fault takes effect. */
-    void watch(Occurrence fault) {
+    /** Starts to watch the targets of a fault before it takes effect, and returns the source of the reason why this has not happened. */
+    Supplier<@Nullable String> watch(Occurrence fault) {
         LongSupplier total = () -> total(fault);
         long before = total.getAsLong();
         LongSupplier after = period == Period.DURING ? fault.untilEnd(total) : total;
-        fault.ineffectiveIf(() -> after.getAsLong() > before
+        return () -> after.getAsLong() > before
                 ? null
                 : absence.replace("%s", Counted.listed(fault.nodes))
-                        + (period == Period.DURING ? " during the fault" : " after the fault started"));
+                        + (period == Period.DURING ? " during the fault" : " after the fault started");
     }
 
     /** Returns how often it has happened on the targets of a fault since the start of the run. */

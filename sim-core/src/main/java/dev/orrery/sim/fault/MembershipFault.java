@@ -153,7 +153,7 @@ public sealed interface MembershipFault extends FaultAction {
                 boolean leads = fault.context.operator.isOnlyLeader(node);
                 Operator.Command command = fault.command("transfer-leadership", node);
                 fault.ineffectiveIf(command::whyNotCarriedOut);
-                fault.ineffectiveIf(() -> leads ? node + " was already the leader" : null);
+                fault.ignoredIf(() -> leads ? node + " was already the leader" : null);
             });
         }
 

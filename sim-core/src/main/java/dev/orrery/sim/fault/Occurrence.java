@@ -4,6 +4,7 @@ import dev.orrery.sim.Simulation;
 import dev.orrery.sim.network.LinkCondition;
 import dev.orrery.sim.network.LinkSet;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.TracedFault;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ final class Occurrence {
 
     private final List<List<NodeId>> sides;
     private final List<Supplier<@Nullable String>> absences = new ArrayList<>();
+    private final List<Supplier<@Nullable String>> ignorings = new ArrayList<>();
     private final List<Runnable> atEnd = new ArrayList<>();
     /** The indices of its start and its end among the faults of the history. */
     final List<Integer> actions = new ArrayList<>();
@@ -86,16 +88,40 @@ final class Occurrence {
         return context.operator.command(command, subject, number);
     }
 
-    /** Adds a way for the fault to have no effect. The supplier returns the reason, or null if it does not apply. */
+    /** Adds a way for the fault to touch no message, disk or process. The supplier returns the reason, or null if it does not apply. */
     void ineffectiveIf(Supplier<@Nullable String> reason) {
         absences.add(reason);
+    }
+
+    /** Adds a way for the system to ignore the fault, which then has no effect although it took place. */
+    void ignoredIf(Supplier<@Nullable String> reason) {
+        ignorings.add(reason);
     }
 
     /** Returns why the fault has had no effect so far; null if it had an effect. */
     @Nullable
     String whyIneffective() {
-        for (Supplier<@Nullable String> absence : absences) {
-            String reason = absence.get();
+        String absence = first(absences);
+        return absence == null ? first(ignorings) : absence;
+    }
+
+    /** Returns whether the fault has touched a message, disk or process so far. */
+    boolean hasTouched() {
+        return first(absences) == null;
+    }
+
+    /** Returns why the fault has not taken place so far; null if it has touched a message, disk or process during the test. */
+    @Nullable
+    String whyOmitted() {
+        return at < context.testEndedAt
+                ? first(absences)
+                : "the test had finished after " + Durations.brief(context.testEndedAt - context.origin)
+                        + ": let its run command continue until the faults have started";
+    }
+
+    private static @Nullable String first(List<Supplier<@Nullable String>> reasons) {
+        for (Supplier<@Nullable String> supplier : reasons) {
+            String reason = supplier.get();
             if (reason != null) {
                 return reason;
             }

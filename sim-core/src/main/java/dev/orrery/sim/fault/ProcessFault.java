@@ -210,7 +210,7 @@ public sealed interface ProcessFault extends FaultAction {
                                     node.simulation.resume(node.node);
                                 }
                             })
-                    .needing(Impact.DELAYED_EVENT);
+                    .ignoredWithout(Impact.DELAYED_EVENT);
         }
     }
 
@@ -237,7 +237,7 @@ public sealed interface ProcessFault extends FaultAction {
         public Behaviour behaviour() {
             return Behaviour.overlapping(
                             this, "slow", nodes -> nodes.are() + " " + factor + " times slower", Slow::apply)
-                    .needing(Impact.DELAYED_EVENT);
+                    .ignoredWithout(Impact.DELAYED_EVENT);
         }
 
         private static void apply(ActiveFaults node) {
