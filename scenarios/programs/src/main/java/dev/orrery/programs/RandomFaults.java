@@ -135,6 +135,7 @@ public final class RandomFaults {
      * @param key identifies the series within its run; all choices follow from it, so omitting one fault leaves the others unchanged
      */
     Runnable start(Stage stage, Faults faults, String key) {
+        stage.askForRandomFaults();
         Series series = new Series(stage, faults, key);
         series.plan(0);
         return series::end;
@@ -159,11 +160,11 @@ public final class RandomFaults {
             DurationRange range = random.pick(lengths);
             long length = random.between(range.min(), range.max());
             after(random.between(1, 2 * gap), () -> {
-                if (stage.admits(id)) {
+                stage.injectRandom(id, () -> {
                     List<Node> shuffled = new ArrayList<>(nodes);
                     random.shuffle(shuffled);
                     current = kind.start(faults, shuffled, random);
-                }
+                });
                 after(length, () -> {
                     endCurrent();
                     plan(number + 1);

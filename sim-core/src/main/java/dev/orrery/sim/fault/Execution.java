@@ -197,6 +197,14 @@ final class Execution {
         return reasons;
     }
 
+    Map<String, String> omitted() {
+        Map<String, String> reasons = new LinkedHashMap<>();
+        for (Occurrence occurrence : occurrences) {
+            reasons.compute(occurrence.id(), (_, _) -> occurrence.whyOmitted());
+        }
+        return reasons;
+    }
+
     /** Returns the faults that a nemesis started. */
     List<Occurrence> random() {
         return random;

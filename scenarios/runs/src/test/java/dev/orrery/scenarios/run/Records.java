@@ -135,6 +135,7 @@ final class Records {
                         List.of(),
                         List.of(),
                         Map.of(),
+                        Map.of(),
                         unfired,
                         List.of(),
                         List.of(),

@@ -27,6 +27,8 @@ public sealed interface Course permits Course.OfWorkload, Course.OfScript, Servi
      * A run that a test's code drove.
      *
      * @param failure what the script or a node has thrown; null if neither has failed
+     * @param asksForRandomFaults whether the script started a series of random faults
+     * @param written the IDs of the faults that the script injected itself
      */
-    record OfScript(@Nullable String failure) implements Course {}
+    record OfScript(@Nullable String failure, boolean asksForRandomFaults, List<String> written) implements Course {}
 }

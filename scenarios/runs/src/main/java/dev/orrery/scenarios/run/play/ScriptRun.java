@@ -19,7 +19,7 @@ record ScriptRun(RunSetup setup, Script script, Stage stage) implements RunKind 
 
     @Override
     public Course course() {
-        return new Course.OfScript(stage.thrown() == null ? null : stage.failureText());
+        return stage.course();
     }
 
     @Override

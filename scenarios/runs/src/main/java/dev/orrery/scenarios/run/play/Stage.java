@@ -40,6 +40,9 @@ public final class Stage {
     private final Set<Binary> binaries = new LinkedHashSet<>();
     private final List<Runnable> finalChecks = new ArrayList<>();
     private Predicate<String> isWanted = id -> true;
+    private final List<String> written = new ArrayList<>();
+    private int injected;
+    private boolean asksForRandomFaults;
     private @Nullable RunEnd end;
     private @Nullable SimulationException broken;
     private @Nullable Throwable thrown;
@@ -101,6 +104,10 @@ public final class Stage {
                         + Objects.requireNonNullElse(thrown.getMessage(), thrown);
     }
 
+    Course.OfScript course() {
+        return new Course.OfScript(thrown == null ? null : failureText(), asksForRandomFaults, List.copyOf(written));
+    }
+
     /** Returns the simulation. Change it only within {@link #act}. */
     public Simulation simulation() {
         return simulation;
@@ -153,6 +160,7 @@ public final class Stage {
         act(() -> {
             log(ProgramOutput.FAULT, what);
             undo[0] = faults.inject(fault, sides, links, what);
+            written.add("f" + ++injected);
         });
         return () -> act(() -> {
             log(ProgramOutput.FAULT, ending);
@@ -193,9 +201,19 @@ public final class Stage {
         return log.lines();
     }
 
-    /** Returns whether a random fault is to be injected, which is always so unless the run is being shrunk. */
-    public boolean admits(String faultId) {
-        return isWanted.test(faultId) && optional.add(faultId);
+    /** Records that the script asks for random faults. The run then passes only if one of them takes place. */
+    public void askForRandomFaults() {
+        asksForRandomFaults = true;
+    }
+
+    /** Runs the action that injects a random fault, unless the run is being shrunk and omits that fault. */
+    public void injectRandom(String faultId, Runnable injection) {
+        if (isWanted.test(faultId)) {
+            optional.add(faultId);
+            int before = written.size();
+            injection.run();
+            written.subList(before, written.size()).clear();
+        }
     }
 
     /** Restricts the random faults of this run. */
