@@ -13,6 +13,7 @@ import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.ExecutedPlan;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.fault.Heal;
@@ -122,10 +123,10 @@ final class WrittenFaultsTest {
     }
 
     @Test
-    void seedsThatHadAFaultKeepTheirRuns() {
+    void seedsInWhichAFaultTookPlaceKeepTheirRuns() {
         for (long seed = 1; seed <= 100; seed++) {
             RunResult stored = run(ReleaseDefaults.mark(RARE_FAULTS, "0.7.0"), seed);
-            if (hasFault(stored)) {
+            if (stored.plan().warnings(FaultWarning.Topic.FAULT).isEmpty()) {
                 assertEquals(
                         stored.extent().digest(),
                         run(RARE_FAULTS, seed).extent().digest(),

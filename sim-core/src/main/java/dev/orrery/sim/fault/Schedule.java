@@ -93,16 +93,21 @@ final class Schedule {
         Runnable next = () -> nextEpisode(nemesis, script, budget, deadline);
         if (isOwed && episode.end() >= deadline) {
             // The last episode must not use up the time if its faults are impossible, such as a ring of three servers.
-            context.agenda.begin(
-                    lastStart + 1,
-                    () -> context.agenda.begin(owesFault(deadline) ? simulation.now() : episode.end(), next));
+            // Faults that have started get half of the remaining time to touch something.
+            Runnable decide = () -> context.agenda.begin(owesFault(deadline) ? simulation.now() : episode.end(), next);
+            context.agenda.begin(lastStart + 1, () -> {
+                long now = simulation.now();
+                context.agenda.begin(execution.firstRandomAt < now ? now + (deadline - now) / 2 : now, decide);
+            });
         } else {
             context.agenda.begin(episode.end(), next);
         }
     }
 
     private boolean owesFault(long deadline) {
-        return simulation.now() < deadline && execution.firstRandomAt >= deadline;
+        boolean isIdle = execution.firstRandomAt < simulation.now()
+                && execution.random().stream().noneMatch(Occurrence::hasTouched);
+        return simulation.now() < deadline && (execution.firstRandomAt >= deadline || isIdle);
     }
 
     private void beginRandom(PlannedFault planned, Aim aim, BudgetCheck budget, long key) {
