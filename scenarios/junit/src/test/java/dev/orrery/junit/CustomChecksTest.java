@@ -68,6 +68,14 @@ final class CustomChecksTest {
         return Objects.requireNonNull(trial.last()).run().result().outcome().verdict();
     }
 
+    /** A method with a wrong name overrides nothing, so the other check must not carry the run. */
+    @Test
+    void invariantWithoutACheckingMethodGivesNoPass() {
+        Trial trial = Gossip.checkedAtTheEnd(Trial.of("gossip", SEED), false).withoutFaults();
+        assertEquals(Verdict.PASS, verdict(trial));
+        assertEquals(Verdict.INCONCLUSIVE, verdict(trial.invariant(() -> () -> "checks-nothing")));
+    }
+
     @ParameterizedTest
     @MethodSource("bugs")
     void shrunkCaseFailsOnlyWithTheBug(Planted planted) {

@@ -106,7 +106,8 @@ final class CheckCommandTest {
     @Test
     void readBeforeAnyWriteSuggestsAnInitialValue() throws IOException {
         String history = file("{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value 0}"
-                + "{:process 1 :type :invoke :f :write :value 0} {:process 1 :type :fail :f :write :value 0}");
+                + "{:process 1 :type :invoke :f :write :value 0} {:process 1 :type :fail :f :write :value 0}"
+                + "{:process 0 :type :invoke :f :write :value 9} {:process 0 :type :ok :f :write :value 9}");
 
         Outcome outcome = orrery("check", history);
 
@@ -193,7 +194,8 @@ final class CheckCommandTest {
 
     @Test
     void registersCanHaveAnInitialValue() throws IOException {
-        String history = file("{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value 7}");
+        String history = file("{:process 0 :type :invoke :f :read} {:process 0 :type :ok :f :read :value 7}"
+                + "{:process 0 :type :invoke :f :write :value 9} {:process 0 :type :ok :f :write :value 9}");
 
         assertEquals(1, orrery("check", history).exitCode());
         assertEquals(0, orrery("check", history, "--initial", "7").exitCode());
@@ -202,8 +204,10 @@ final class CheckCommandTest {
 
     @Test
     void multiRegistersCanHaveAnInitialValue() throws IOException {
-        String history = file("{:process 0 :type :invoke :f :txn :value [[:r :x nil] [:r :y nil]]}"
-                + " {:process 0 :type :ok :f :txn :value [[:r :x 7] [:r :y 7]]}");
+        String history = file(
+                "{:process 0 :type :invoke :f :txn :value [[:r :x nil] [:r :y nil]]}"
+                        + " {:process 0 :type :ok :f :txn :value [[:r :x 7] [:r :y 7]]}"
+                        + " {:process 0 :type :invoke :f :txn :value [[:w :x 9]]} {:process 0 :type :ok :f :txn :value [[:w :x 9]]}");
 
         assertEquals(1, orrery("check", history, "--model", "multi-register").exitCode());
         assertEquals(

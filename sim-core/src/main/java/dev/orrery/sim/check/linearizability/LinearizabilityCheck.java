@@ -14,6 +14,7 @@ import dev.orrery.sim.check.explain.ExplanationText;
 import dev.orrery.sim.check.explain.LinearizationVerifier;
 import dev.orrery.sim.check.explain.TextPieces;
 import dev.orrery.sim.check.model.AppendModel;
+import dev.orrery.sim.check.model.EchoModel;
 import dev.orrery.sim.check.model.Model;
 import dev.orrery.sim.check.model.Models;
 import dev.orrery.sim.check.model.TextModel;
@@ -50,9 +51,6 @@ import org.jspecify.annotations.Nullable;
 public final class LinearizabilityCheck implements HistoryCheck {
     /** The default memory budget, in bytes. */
     public static final long DEFAULT_MEMORY = SearchBudget.DEFAULT_BYTES;
-
-    /** The reason why a history for which {@link #hasNoRead} is true exercises no check. */
-    static final String NO_READ = "no read completed";
 
     private static final String NAME = "linearizable";
 
@@ -209,19 +207,29 @@ public final class LinearizabilityCheck implements HistoryCheck {
                     NAME,
                     "each object has a legal order, but several of these orders need the same operation with an unknown outcome");
         }
-        return CheckResult.pass(
-                        NAME,
-                        Counted.of(answered, "completed operation") + " on " + Counted.of(objects.size(), "key")
-                                + (answered == 1 ? " has" : " have") + " a legal order"
-                                + (namesIgnoredAnswers ? IgnoredAnswers.of(model, proof) : ""),
-                        proof)
-                .notExercisedIf(hasNoRead(history, model), NO_READ);
+        CheckResult pass = CheckResult.pass(
+                NAME,
+                Counted.of(answered, "completed operation") + " on " + Counted.of(objects.size(), "key")
+                        + (answered == 1 ? " has" : " have") + " a legal order"
+                        + (namesIgnoredAnswers ? IgnoredAnswers.of(model, proof) : ""),
+                proof);
+        return exercised(pass, history, model);
     }
 
-    /** Returns whether all completed operations are legal in any order, as writes are. */
-    static boolean hasNoRead(History history, Model<?> model) {
-        return history.operations().stream()
-                .allMatch(operation -> operation.outcome() != Operation.Outcome.OK || model.isAlwaysLegal(operation));
+    /** Marks a pass as not exercised if the order of the operations cannot matter, because there are only writes or only reads. */
+    static CheckResult exercised(CheckResult pass, History history, Model<?> model) {
+        List<Operation> all = history.operations();
+        return pass.notExercisedIf(
+                        all.stream()
+                                .allMatch(each -> each.outcome() != Operation.Outcome.OK || model.isAlwaysLegal(each)),
+                        "no read completed")
+                .notExercisedIf(
+                        // An echo server has no state to write.
+                        !(model instanceof EchoModel)
+                                && all.stream()
+                                        .allMatch(each ->
+                                                each.outcome() == Operation.Outcome.FAIL || model.isReadOnly(each)),
+                        "nothing was written");
     }
 
     private static String nothingAnswered(int operations) {

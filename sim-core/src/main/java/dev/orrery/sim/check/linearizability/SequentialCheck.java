@@ -87,11 +87,13 @@ public final class SequentialCheck implements HistoryCheck {
                             + " gave up after " + maxSteps + " steps. " + budget.adviceForSteps());
         }
         return found
-                ? CheckResult.pass(
+                ? LinearizabilityCheck.exercised(
+                        CheckResult.pass(
                                 NAME,
                                 Counted.of(answered, "completed operation")
-                                        + " have a legal order, but not in real time")
-                        .notExercisedIf(LinearizabilityCheck.hasNoRead(history, model), LinearizabilityCheck.NO_READ)
+                                        + " have a legal order, but not in real time"),
+                        history,
+                        model)
                 : CheckResult.fail(NAME, search.explanation(), search.farthestStuck());
     }
 

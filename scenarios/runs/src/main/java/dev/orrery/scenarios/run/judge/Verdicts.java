@@ -118,6 +118,10 @@ final class Verdicts {
                         .inStep(violation.event());
             }
         }
+        if (!invariant.hasCheckingMethod()) {
+            brokenChecks.add(check.name());
+            return unknown(check.name(), "the check cannot fail: override afterEvent, fullCheck, ending or ended");
+        }
         Optional.ofNullable(invariant.notGuaranteed()).ifPresent(reason -> notGuaranteed.put(check.name(), reason));
         return interrupted
                 ? unknown(check.name(), "not violated before the run was interrupted")
