@@ -2,6 +2,8 @@ package dev.orrery.scenarios.corpus;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.FaultWarning;
+import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.shrink.FailureRate;
@@ -22,8 +24,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A search for the failure of a saved case that passes, among its neighbours and among seeds of its original scenario.
  *
- * <p>Each of the two searches ends after ten million steps by default. The state of the bug stays unknown if no run exercised the saved check, if at
- * least half of those that did ended with operations that no longer succeed even after a heal, if a run fails another check, or if only the case was edited and its
+ * <p>Each of the two searches ends after ten million steps by default. The state of the bug stays unknown unless most runs pass and each fault takes place
+ * in one of them. A run does not pass if it did not exercise the saved check, or if its operations no longer succeed even after a heal. The state is
+ * also unknown if a run fails another check, or if only the case was edited and its
  * original scenario still fails.
  */
 public final class SimilarRuns {
@@ -120,7 +123,7 @@ public final class SimilarRuns {
             });
 
             isEditUntested = failure != null && !origin.isCurrent();
-            hasOriginPassed = passing > 0;
+            hasOriginPassed = passing > 0 && !isUntested;
             // Some of the measured seeds tested nothing either, but most seeds must pass.
             weigh(rate, Math.min(started - before, 2 * passing));
         }
@@ -151,6 +154,7 @@ public final class SimilarRuns {
     private int search(String noun, String suffix, int runs, int needed, IntFunction<Candidate> candidates) {
         List<Candidate> stalled = new ArrayList<>();
         Map<Evidence, Integer> results = new EnumMap<>(Evidence.class);
+        FaultWarnings omissions = new FaultWarnings();
         long events = 0;
         int number = 0;
         while ((number < needed || (number < runs && events < runs * EVENTS_PER_RUN))
@@ -162,6 +166,9 @@ public final class SimilarRuns {
             events += run == null ? 0 : run.result().extent().events();
             Evidence evidence = run == null ? Evidence.INVALID : judge(candidate, run);
             results.merge(evidence, 1, Integer::sum);
+            if (run != null) {
+                omissions.add(run.result().plan().warnings(FaultWarning.Topic.FAULT), null);
+            }
             if (run != null && evidence == Evidence.STALLED && stalled.size() < HEALED_RUNS) {
                 stalled.add(new Candidate(
                         candidate.name() + " with a heal",
@@ -170,21 +177,21 @@ public final class SimilarRuns {
             }
         }
         int passing = results.getOrDefault(Evidence.PASSED, 0);
-        isUntested = number > 0 && passing <= results.getOrDefault(Evidence.STALLED, 0);
-
-        if (isUntested
+        if (2 * passing <= number
                 && failure == null
                 && 2 * stalled.stream().filter(this::recoversAfterHeal).count() > stalled.size()) {
-            isUntested = false;
             passing += results.getOrDefault(Evidence.STALLED, 0);
             results.remove(Evidence.STALLED);
         }
+        List<String> omitted = omissions.omitted(number - results.getOrDefault(Evidence.INVALID, 0));
+        isUntested = number > 0 && (2 * passing <= number || !omitted.isEmpty());
         results.remove(Evidence.PASSED);
         List<String> others = results.entrySet().stream()
                 .map(each -> each.getValue() + " " + each.getKey().description)
                 .toList();
         tried.add((others.isEmpty() ? "" : passing + " of ") + Counted.of(number, noun) + suffix + " passed"
-                + (others.isEmpty() ? "" : " (" + String.join(", ", others) + ")"));
+                + (others.isEmpty() ? "" : " (" + String.join(", ", others) + ")")
+                + (omitted.isEmpty() ? "" : ", but " + omitted.getFirst()));
         return passing;
     }
 

@@ -143,9 +143,11 @@ final class CorpusTest {
     @Test
     void fixedBugIsDistinguishedFromACaseThatNoLongerApplies() throws Exception {
         String overtaking = saved("overtaking");
-        assertEquals(
-                Outcome.FIXED,
-                replay(overtaking.replace("flaw: overtaking", "flaw: none")).outcome());
+        String withoutFlaw = overtaking.replace("flaw: overtaking", "flaw: none");
+        // The partition of the original scenario blocks no message in any seed.
+        assertEquals(Outcome.NO_LONGER_APPLIES, replay(withoutFlaw).outcome());
+        CaseReplay fixed = replay(withoutFlaw.replace("- partition:", "- pause:"));
+        assertEquals(Outcome.FIXED, fixed.outcome(), fixed.reason());
         CaseReplay gone = replay(overtaking.replace("kind: Ask", "kind: Wish").replace("kind: Ahead", "kind: Wish"));
         assertEquals(Outcome.NO_LONGER_APPLIES, gone.outcome());
         assertTrue(gone.reason().contains("no message Wish "), gone.reason());

@@ -49,7 +49,11 @@ final class SimilarRunsTest {
     }
 
     private static Outcome replay(String text) throws InvalidCaseException {
-        return CaseReplay.of(SavedCase.read("case.yaml", text), 6, Progress.NONE)
+        return replay(text, 6);
+    }
+
+    private static Outcome replay(String text, int runs) throws InvalidCaseException {
+        return CaseReplay.of(SavedCase.read("case.yaml", text), runs, Progress.NONE)
                 .outcome();
     }
 
@@ -64,6 +68,31 @@ final class SimilarRunsTest {
     void onlyTheFaultsOfTheScenarioExcuseAStall(String killed, String fix, Outcome expected)
             throws InvalidCaseException {
         assertEquals(expected, replay(fixed(saved(killed), fix)));
+    }
+
+    /** An election takes up to a minute, so a few seeds of the original scenario pass, and the others complete no operation. */
+    @Test
+    void deadSystemIsNotFixed() throws InvalidCaseException {
+        String text = """
+                # check: linearizable
+                # signature: stale-read
+                # digest: 0x4E197CABCBEF9252 (98 events, orrery 0.8.0+g42f5b7b)
+                name: stale-shrunk
+                system: {name: raft-kv, nodes: 3, options: {election-timeout: 1s..60s}}
+                seed: 0x1
+                duration: 350ms
+                workload: {name: register, rate: 100/s, keys: {count: 1}}
+                checks: [linearizable]
+                # failure rate: 3 of 5 other seeds of the original scenario
+                # shrunk from: seed 0x1, case 0x8CB9E9BB938D2353, original 0x91B9DC3CFFA8E9E8
+                # | name: stale
+                # | system: {name: raft-kv, nodes: 3, options: {election-timeout: 1s..60s}}
+                # | duration: 3s
+                # | workload: {name: register, rate: 100/s, keys: {count: 2}}
+                # | checks: [linearizable]
+                """;
+        assertEquals(Outcome.NO_LONGER_APPLIES, replay(text, 100));
+        assertEquals(Outcome.FIXED, replay(text.replace("1s..60s", "150ms..300ms"), 20));
     }
 
     @Test
