@@ -324,6 +324,19 @@ public final class SimVerdictTrials {
             a.run(() -> assertEquals(1, 2));
         }
 
+        @SimulationTest(seeds = 5)
+        void endsBeforeItsFaults(Sim sim) {
+            try (ActiveFault _ = sim.startRandomFaults(kills(a))) {
+                a.run(() -> {});
+            }
+        }
+
+        /** The first kill is due within 6 s, so only some of the seeds 0 to 9 have one. */
+        @SimulationTest(seeds = 10)
+        void hasFaultsInSomeSeeds(Sim sim) {
+            sim.randomFaults(ofSeconds(2), kills(a));
+        }
+
         @SimulationTest(seeds = 10)
         void rare(Sim sim) {
             boolean isRare = sim.seed().value() == 7;
@@ -356,6 +369,26 @@ public final class SimVerdictTrials {
         Matcher found = Pattern.compile("(?s).*\n  " + label + " +(\\S+)").matcher(message);
         assertTrue(found.find(), message);
         return found.group(1);
+    }
+
+    @Test
+    void randomFaultsMustTakePlaceInSomeSeed() {
+        assertContains("(nemesis)", launch("endsBeforeItsFaults"));
+        assertEquals("", launch("hasFaultsInSomeSeeds"));
+    }
+
+    @Test
+    void injectedFaultMustTouchSomething() {
+        assertFails("(faults.partition)", sim -> {
+            Node a = sim.start("a");
+            sim.partition(a, sim.start("b"));
+            sim.kill(a);
+            sim.sleep(ofSeconds(1));
+        });
+        assertPasses(sim -> {
+            sim.shiftClock(sim.start("a"), ofSeconds(60));
+            sim.sleep(ofSeconds(1));
+        });
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.orrery.junit;
 import dev.orrery.junit.Trial.Played;
 import dev.orrery.scenarios.coverage.ReachableCode;
 import dev.orrery.scenarios.hunt.HuntScope;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
 import dev.orrery.scenarios.result.RunOutcome;
@@ -60,7 +61,7 @@ final class PassedSeeds {
 
     private long virtualNanos;
 
-    /** By seed, the reason why a variation of a hunt tested nothing. */
+    /** By seed, the reason why it tested nothing. */
     private final Map<String, String> idle = new TreeMap<>();
 
     private final Set<String> notVaried = new TreeSet<>();
@@ -80,6 +81,7 @@ final class PassedSeeds {
         for (Played played : trial.played()) {
 
             add(played.run());
+            List<FaultWarning> findings = new ArrayList<>(played.run().result().findings());
             canHunt |= played.script() == null;
             successes.keySet().removeAll(trial.mayNeverSucceed);
             expect = played.subject().scenario().expectedFailure().orElse(expect);
@@ -89,10 +91,12 @@ final class PassedSeeds {
                 notVaried.addAll(scope.set());
                 notVaried.addAll(scope.fixed());
                 skipped.addAll(scope.skipped());
-                if (played.run().isUntested()) {
-                    idle.putIfAbsent(trial.seed().brief(), "no fault had an effect");
-                }
+                findings.addAll(scope.undecidedIn(played.run().result()));
             }
+            if (played.run().isUntested()) {
+                idle.putIfAbsent(trial.seed().brief(), "its faults did not take place");
+            }
+            warnings.add(findings, played.run().result().source().seed());
         }
     }
 
@@ -136,7 +140,6 @@ final class PassedSeeds {
         runs++;
 
         run.result().goals().forEach(goal -> goals.merge(goal.name(), goal.seen(), Long::sum));
-        warnings.add(run.result().findings(), run.result().source().seed());
         reached.addAll(run.reached());
         virtualNanos += run.result().extent().virtualNanos();
         for (CounterFigure counter : run.result().metrics().counters()) {
@@ -191,7 +194,7 @@ final class PassedSeeds {
             lines.add("  not varied: " + String.join(", ", notVaried));
         }
         if (!skipped.isEmpty()) {
-            lines.add("  not checked in variations: " + String.join(", ", skipped));
+            lines.add("  checked only in the seeds that run as written: " + String.join(", ", skipped));
         }
         warnings.lines(runs).forEach(warning -> lines.add("  warning: " + warning));
         notReached.removeAll(reached);

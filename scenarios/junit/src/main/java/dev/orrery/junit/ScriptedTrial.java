@@ -57,12 +57,15 @@ public final class ScriptedTrial {
     /**
      * Runs a script outside of a {@link SimulationTest}.
      *
-     * @throws AssertionError if the script or a node fails
+     * @throws AssertionError if the script or a node fails, or if its faults did not take place
      */
     public static FinishedRun run(Seed seed, Script script) {
         ScriptedTrial trial = new ScriptedTrial(SYSTEM, seed, script);
         FinishedRun run = trial.run(RunOptions.DEFAULT);
         trial.requirePassed(run);
+        if (run.isUntested()) {
+            throw FailureText.error(run);
+        }
         return run;
     }
 

@@ -39,7 +39,7 @@ final class PassedSeedsTest {
     void aFaultDuringWritesIsOnlyCounted() {
         assertEquals(
                 List.of("StoreTest.reads: 1 seed passed, with 31 operations and 1 fault", HUNT),
-                linesWithWrites(30, "90ms"));
+                linesWithWrites(25, "90ms"));
     }
 
     @Test
@@ -58,7 +58,7 @@ final class PassedSeedsTest {
     void aClientThatHeldTheLoadBackIsAWarning() {
         assertEquals(
                 1,
-                linesWithWrites(30, "1s").stream()
+                linesWithWrites(25, "1s").stream()
                         .filter(line -> line.contains("workload.clients"))
                         .count(),
                 "seed 1");

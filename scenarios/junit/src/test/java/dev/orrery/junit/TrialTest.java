@@ -51,9 +51,17 @@ final class TrialTest {
         assertEquals(first.result().extent().digest(), second.result().extent().digest());
     }
 
-    /** The store keeps its values in memory, so with writes a variation that restarts it would rightly fail. */
+    /** The store keeps its values in memory, so with writes a variation that restarts it would rightly fail. Reads alone exercise no check. */
     private static Trial readOnly() {
-        return trial().withoutFaults().set("workload.mix.write", "0");
+        return trial().withoutFaults().set("workload.mix.write", "0").set("thresholds", "{answered: '> 0%'}");
+    }
+
+    @Test
+    void someCheckOrThresholdMustExamineSomething() {
+        Trial unchecked = trial().withoutFaults().set("workload.mix.write", "0");
+        assertThrows(AssertionError.class, unchecked::run);
+        assertTrue(unchecked.played().getLast().run().result().hasOnlyOmissions(), "seed 7");
+        assertTrue(readOnly().run().result().outcome().expected(), "seed 7");
     }
 
     @Test
@@ -83,7 +91,8 @@ final class TrialTest {
 
     @Test
     void aPlannedFaultLastsAsLongAsItSays() {
-        FinishedRun run = planned("{partition: {}, at: 10s, for: 8s}", "20s").run();
+        FinishedRun run = planned("{partition: {between: [n1, c1]}, at: 10s, for: 8s}", "20s")
+                .run();
         assertEquals(18_000_000_000L, run.faults().get(0).until());
         assertEquals(
                 5,

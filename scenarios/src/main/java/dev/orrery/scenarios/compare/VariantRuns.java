@@ -49,10 +49,11 @@ record VariantRuns(Variant variant, List<RunFigures> runs) {
         return Stream.concat(findings().lines(runs.size()).stream(), findings().omitted(runs.size()).stream());
     }
 
-    /** Returns whether all runs passed, and each fault, check and threshold took place in some of them. */
+    /** Returns whether all runs passed, and each fault, check and threshold took place in some of them. As in a sweep, an expected failure is enough. */
     boolean hasPassed() {
+        boolean showsFailure = runs.stream().anyMatch(run -> run.verdicts().containsValue(Verdict.FAIL));
         return runs.stream().allMatch(run -> run.verdict() == Verdict.PASS)
-                && findings().omitted(runs.size()).isEmpty();
+                && (showsFailure || findings().omitted(runs.size()).isEmpty());
     }
 
     private FaultWarnings findings() {

@@ -6,6 +6,7 @@ import dev.orrery.scenarios.coverage.Coverage;
 import dev.orrery.scenarios.hunt.HuntScope;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.OperationCounts;
 import dev.orrery.scenarios.result.RunResult;
@@ -14,6 +15,7 @@ import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +47,7 @@ public final class Tally {
     /** By check or threshold, a reason why it was not exercised; {@link #EXERCISED} if any run exercised it. */
     final Map<String, String> exercise = new TreeMap<>();
 
-    /** The number of runs that passed without testing any of the scenario's faults. */
+    /** The number of runs that passed although a fault did not take place. */
     long untested;
 
     /** The number of inconclusive runs in which a check threw an exception. */
@@ -138,7 +140,10 @@ public final class Tally {
             add(goal.name(), new Goal(goal.seen(), goal.seen() == 0 ? 0 : 1));
         }
         for (RunResult.Threshold threshold : result.thresholds()) {
-            thresholds.add(threshold, result.details(), seed);
+            // A run without its faults would make them look harmless.
+            if (!run.isUntested() || threshold.verdict() == Verdict.FAIL) {
+                thresholds.add(threshold, result.details(), seed);
+            }
             if (threshold.verdict() != Verdict.INCONCLUSIVE || threshold.notExercised() != null) {
                 addExercise(threshold.name(), Objects.requireNonNullElse(threshold.notExercised(), EXERCISED));
             }
@@ -148,7 +153,11 @@ public final class Tally {
                         .map(fault -> fault.planned().fault().kind())
                         .toList(),
                 verdict == Verdict.FAIL);
-        faultWarnings.add(result.findings(), result.source().seed());
+        List<FaultWarning> findings = new ArrayList<>(result.findings());
+        if (hunt != null) {
+            findings.addAll(hunt.undecidedIn(result));
+        }
+        faultWarnings.add(findings, result.source().seed());
         untested += verdict == Verdict.PASS && run.isUntested() ? 1 : 0;
         impact.add(run, seed);
         this.situations.add(seed, situations);

@@ -88,8 +88,8 @@ final class ConnectionResetTest extends ServiceRuns {
     }
 
     @Test
-    void resetWithoutAConnectionHasNoEffect() throws Exception {
-        run(0, "s: {command: sleep 999}", "run: sleep 10", "{reset: s, at: 1s}");
+    void resetWithoutAConnectionDoesNotTakePlace() throws Exception {
+        run(3, "s: {command: sleep 999}", "run: sleep 10", "{reset: s, at: 1s}");
         assertTrue(result().checks().get(0).message().endsWith("without faults"));
     }
 

@@ -75,7 +75,7 @@ final class PrivateInputTest {
         String scenario = """
         name: checkout
         duration: 2s
-        faults: [{kill: {node: worker-1, restart-after: 200ms}, at: 1s}, {partition: {target: worker-2}, at: 1s, for: 500ms}]
+        faults: [{kill: {node: worker-1, restart-after: 200ms}, at: 1s}, {pause: {target: worker-2}, at: 1s, for: 500ms}]
         services: {worker: {command: sleep 1000, replicas: 2, mount: [], environment: [A=1]}}
         test: {run: 'sleep 2; echo bye; exit %d', mount: []}
         """.formatted(status);

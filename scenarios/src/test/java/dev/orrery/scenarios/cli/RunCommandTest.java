@@ -188,14 +188,15 @@ final class RunCommandTest {
         Outcome outcome = run(waiting, "--seed", "1");
         assertEquals(3, outcome.exitCode(), outcome::toString);
         assertTrue(
-                outcome.out().contains("kill (faults.0) never fired: no node reported event opened, pages > 1000"),
+                outcome.out()
+                        .contains("kill (faults.0) did not take place: no node reported event opened, pages > 1000"),
                 outcome::out);
         JsonNode result = json(Files.readString(folder.resolve("runs/notebook/0x1/result.json")));
         assertEquals(1, result.get("neverFired").size());
         assertEquals("faults.0", result.get("faultWarnings").get(0).get("key").asString());
         assertFalse(outcome.out().contains("not fired"), outcome::out);
         assertTrue(Files.readString(folder.resolve("runs/notebook/0x1/report.html"))
-                .contains("kill (faults.0) never fired"));
+                .contains("kill (faults.0) did not take place"));
     }
 
     @Test
@@ -205,7 +206,7 @@ final class RunCommandTest {
         assertTrue(
                 outcome.words()
                         .contains(
-                                "? faults-fire delivery (network.deliveries.0) never fired: no message Asc 1 of c1 to n1 was sent, did you mean Ask?"),
+                                "? faults-fire delivery (network.deliveries.0) did not take place: no message Asc 1 of c1 to n1 was sent, did you mean Ask?"),
                 outcome::out);
     }
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ServiceNemesisTest extends ServiceRuns {
     /** Returns the descriptions of the faults among five replicas, of which {@code s-2} leads, and an idle service. */
     private List<String> faults(String header, String nemesis) throws Exception {
-        run(0, """
+        // The programs send nothing, so network faults do not take place.
+        run(nemesis.contains("network") ? 3 : 0, """
                 %s
                 name: own
                 duration: 900s

@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The links of the test during a partition of services. */
 @Tag("slow")
 final class ServicePartitionsTest extends ServiceRuns {
-    /** Runs a test that passes if the node {@code s-1} or {@code s} refuses its connection during the partition. */
+    /** Runs a test that passes if the node {@code s-1} or {@code s} refuses its connection during the partition. The partition then blocks nothing. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0 | 3 | s-1 | ''
-            0 | 3 | {groups: [[s-1], [s-2, s-3]]} | ''
-            0 | 3 | {between: [s-1, servers]} | ''
+            3 | 3 | s-1 | ''
+            3 | 3 | {groups: [[s-1], [s-2, s-3]]} | ''
+            3 | 3 | {between: [s-1, servers]} | ''
             1 | 3 | {groups: [[s-1], [s-2, s-3, test]]} | ''
             1 | 3 | {between: [s-1, test]} | ''
             1 | 3 | test | ''
@@ -35,11 +35,13 @@ final class ServicePartitionsTest extends ServiceRuns {
                 test: sleep 2; timeout 1 bash -c 'true < /dev/tcp/%s/80' || [ $? = 1 ]
                 faults: [{partition: %s, at: 1s}]
                 """.formatted(header, replicas, replicas == 1 ? "s" : "s-1", partition));
+        assertEquals(exitCode == 3, result().hasOnlyOmissions());
     }
 
     @Test
     void randomPartitionsSeparateRunningProgramsAndSometimesTheTest() throws Exception {
-        run(0, """
+        // The programs send nothing, so no partition takes place.
+        run(3, """
                 name: own
                 duration: 300s
                 services: {s: {command: sleep 999, replicas: 3}, setup: {command: 'true', ready: {exit: 0}}}
@@ -85,7 +87,7 @@ final class ServicePartitionsTest extends ServiceRuns {
                 test: {run: sleep 2}
                 faults: [{partition: s-1, at: 1s}]
                 """);
-        orrery(0, "run", file("old.yaml"), "--seed=1", "--set=test.reaches-all-sides=true", "--out=" + file("out"));
+        orrery(3, "run", file("old.yaml"), "--seed=1", "--set=test.reaches-all-sides=true", "--out=" + file("out"));
         orrery(0, "replay", file("out/latest"));
     }
 }

@@ -175,6 +175,13 @@ final class ServicesTest extends ServiceRuns {
                 .contains(": E42"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, 'true'", "0, sleep 6"})
+    void faultMustStartWhileTheRunCommandRuns(int exitCode, String command) throws Exception {
+        String test = "run: '" + command + "', verify: 'true'";
+        run(exitCode, "idle: {command: sleep 999}", test, "{kill: idle, at: 5s, for: 1s}");
+    }
+
     @Test
     void membersOfAPipelineHaveDifferentSignatures() throws Exception {
         run(1, "idle: {command: sleep 999}", "run: 'false | true | cat'", "");
@@ -316,7 +323,8 @@ final class ServicesTest extends ServiceRuns {
     @ParameterizedTest
     @CsvSource({"kill, 2", "pause, 2", "partition, 0"})
     void onlyNetworkFaultsCanTargetTheTest(String fault, int exitCode) throws Exception {
-        run(exitCode, "idle: {command: sleep 999}", "run: sleep 10", "{" + fault + ": {node: test}, at: 1s, for: 1s}");
+        String test = "run: 'sleep 1.5; (: > /dev/tcp/idle/80) || true'";
+        run(exitCode, "idle: {command: sleep 999}", test, "{" + fault + ": {node: test}, at: 1s, for: 1s}");
     }
 
     @ParameterizedTest

@@ -64,7 +64,7 @@ final class SweepCommandTest {
     }
 
     @Test
-    void onlyAFaultWithoutEffectInAnySeedGetsAWarning() throws IOException {
+    void onlyAFaultThatTakesPlaceInNoSeedIsInconclusive() throws IOException {
         // The loss hits a message in some of these seeds.
         write("""
                 name: idle-faults
@@ -75,16 +75,10 @@ final class SweepCommandTest {
                   - {loss: {percent: 5%}, at: 1s, for: 100ms}
                   - {timeout: {target: {nodes: [n1]}, timer: lease}, at: 1s}
                 """);
-        List<String> warnings = sweep("--seeds", "10")
-                .out()
-                .lines()
-                .filter(line -> line.startsWith("WARNING"))
-                .toList();
-        assertEquals(1, warnings.size(), warnings::toString);
-        assertTrue(
-                warnings.get(0)
-                        .startsWith("WARNING  timeout at 1s (faults.1) had no effect in any seed: no timer 'lease'"),
-                warnings::toString);
+        Outcome outcome = sweep("--seeds", "10");
+        assertEquals(3, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.out().contains("timeout at 1s (faults.1)"), outcome::out);
+        assertFalse(outcome.out().contains("(faults.0)"), outcome::out);
     }
 
     @Test

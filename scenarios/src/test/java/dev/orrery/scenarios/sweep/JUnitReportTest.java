@@ -31,10 +31,10 @@ final class JUnitReportTest {
 
     @Test
     void passingSweepIsAPassingTest() throws FolderException {
-        String xml = xml(Sweeps.sweep(Sweeps.CAREFUL, "3", 1));
+        String xml = xml(Sweeps.sweep(Sweeps.CAREFUL + "network: {latency: 30ms}", "3", 1));
         assertTrue(xml.contains(" tests=\"1\" failures=\"0\" errors=\"0\" "), xml);
-        // The servers of this system send each other nothing, so the scenario's delay is reported as ineffective.
+        // Two clients cannot send 50 requests per second at this latency.
         assertTrue(xml.contains("name=\"sweep\" time=\"1.000\">\n    <system-out>warning: "), xml);
-        assertTrue(xml.contains("warning: delay every "), xml);
+        assertTrue(xml.contains("workload.clients"), xml);
     }
 }

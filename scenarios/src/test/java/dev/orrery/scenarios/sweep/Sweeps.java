@@ -26,7 +26,7 @@ final class Sweeps {
             faults:
               - kill: {target: {nodes: [n1]}, restart-after: 50ms}
                 every: 600ms..900ms
-              - delay: {by: 1ms..5ms}
+              - clock-skew: {by: 5ms}
                 every: 700ms..990ms
                 for: 100ms
             goals: [opened]

@@ -42,8 +42,12 @@ record RunProperties(Workspace space) {
         for (int seed = 0; seed < (space.scenario.hunt() ? 4 : 1); seed++) {
             Result run = space.run(seed);
             Result plan = space.orrery("run", run.file("plan.yaml"), "--json");
+            // A plan writes down each random or repeated fault, and a written fault that touches nothing is
+            // inconclusive.
+            boolean hasIdleFault = !run.field("verdict").equals("fail")
+                    && !plan.json().required("faultWarnings").isEmpty();
             assertEquals(
-                    List.of(run.exitCode(), run.field("digest")),
+                    List.of(hasIdleFault ? 3 : run.exitCode(), run.field("digest")),
                     List.of(plan.exitCode(), plan.field("digest")),
                     "plan of seed " + seed);
         }

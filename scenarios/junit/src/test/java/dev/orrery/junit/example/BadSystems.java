@@ -43,6 +43,7 @@ public final class BadSystems {
         trial.servers(1, server)
                 .clients(1, Asker::new)
                 .mix("write", 1)
+                .set("thresholds", "{answered: '> 0%'}")
                 .withoutFaults()
                 .run(Duration.ofSeconds(1));
     }

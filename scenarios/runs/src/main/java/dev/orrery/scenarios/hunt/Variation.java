@@ -47,8 +47,8 @@ public final class Variation {
     /** The number of variations to draw until one is valid. */
     private static final int TRIES = 20;
 
-    /** The interval of the seeds that run as written if variations omit a check, so that a hunt never ignores a check entirely. */
-    private static final int UNVARIED_EVERY = 20;
+    /** The interval of the seeds that run as written if variations omit a check or threshold, so that a hunt judges those too. */
+    static final int UNVARIED_EVERY = 20;
 
     private static final int MAX_PATTERNS = 4;
 
@@ -84,13 +84,10 @@ public final class Variation {
 
     /** Returns the scenario of one run: the given one, or its variation for this seed if it asks for variations. */
     public static Scenario of(Scenario scenario, Seed seed) {
-        if (!scenario.hunt()) {
-            return scenario;
+        if (!varies(scenario, seed)) {
+            return scenario.hunt() ? scenario.withHunt(false) : scenario;
         }
         Scenario base = scenario.withHunt(false).withCriteria(withoutDeadlines(scenario), scenario.goals(), List.of());
-        if (base.checks().size() < scenario.checks().size() && seed.value() % UNVARIED_EVERY == 0) {
-            return base.withCriteria(scenario.checks(), scenario.goals(), List.of());
-        }
         // Otherwise the scenarios of a campaign would all get the same faults for the same seed.
         long key = Mix.combine(
                 seed.key("hunt"),
@@ -104,6 +101,13 @@ public final class Variation {
             }
         }
         return base;
+    }
+
+    /** Returns whether a seed runs a variation, and not the scenario as written. */
+    public static boolean varies(Scenario scenario, Seed seed) {
+        return scenario.hunt()
+                && (seed.value() % UNVARIED_EVERY != 0
+                        || HuntScope.skipped(scenario).isEmpty());
     }
 
     /** Resets the drawn options that other options switch off. They would count as tested, and cause warnings in the saved plan. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param yaml the executed faults as a scenario's {@code faults} key, with absolute times and node names; empty if there were none
  * @param neverFired descriptions of planned faults and named messages that did not happen
  * @param heldBack descriptions of faults that were due but skipped, with the reasons
- * @param warnings the settings that changed the experiment, and the faults that never fired or had no effect
+ * @param warnings the settings that changed the experiment, and the faults that did not take place or had no effect
  */
 public record ExecutedPlan(
         List<Step> steps, String yaml, List<String> neverFired, List<String> heldBack, List<FaultWarning> warnings) {

@@ -6,24 +6,18 @@ import dev.orrery.sim.time.Durations;
 import java.util.Locale;
 
 /**
- * A warning about a fault of the scenario that never fired or had no effect, so that the run did not test it. A warning without a fault
- * is about a setting that changed the experiment, such as too few clients.
+ * A finding about a run: a fault or check that did not take place, an executed fault without an effect, or a setting that changed the
+ * experiment, such as too few clients.
  *
  * @param topic what the warning is about
  * @param key the path of the fault in the scenario, as {@code --set} takes it, such as {@code faults.0}; or the ID of one
  *     executed fault, such as {@code f3}
  * @param fault a short description, such as {@code timeout at 5s}; empty for a setting
- * @param fired whether the fault fired at least once
+ * @param fired whether the fault or check took place. A fault that touched nothing counts as one that never fired
  * @param reason the cause, as a clause
  * @param isMinor whether the warning calls for no action, so that only the JSON result has it
  */
 public record FaultWarning(Topic topic, String key, String fault, boolean fired, String reason, boolean isMinor) {
-    /** The key of the warning that a test of services finished long before the faults did. */
-    public static final String SHORT_TEST = "test.run";
-
-    /** The key of the warning that no random fault had an effect. */
-    public static final String NO_FAULT = "nemesis";
-
     /** The subjects of warnings. */
     public enum Topic {
         /** A setting that changed the experiment. */
@@ -47,22 +41,27 @@ public record FaultWarning(Topic topic, String key, String fault, boolean fired,
         return new FaultWarning(Topic.SETTING, key, "", true, sentence, false);
     }
 
-    /** Creates a warning about the fault at a path in the scenario. */
-    public static FaultWarning ofFault(String key, String fault, boolean fired, String reason) {
-        return new FaultWarning(Topic.FAULT, key, fault, fired, reason, false);
+    /** Creates the record of the fault at a path in the scenario, which did not take place. */
+    public static FaultWarning ofFault(String key, String fault, String reason) {
+        return new FaultWarning(Topic.FAULT, key, fault, false, reason, false);
     }
 
-    /** Creates a warning about a planned fault. */
+    /** Creates the record that none of the random faults took place. */
+    public static FaultWarning ofRandomFaults(String reason) {
+        return ofFault("nemesis", "the random faults", reason);
+    }
+
+    /** Creates the record of a planned fault that did not take place. */
     public static FaultWarning of(IneffectiveFault fault) {
         Timing timing = fault.planned().timing();
         String when = timing instanceof Timing.At at
                 ? " at " + Durations.format(at.time())
                 : timing instanceof Timing.Every every ? " every " + every.period() : "";
-        return ofFault("faults." + fault.index(), fault.planned().fault().kind() + when, fault.fired(), fault.reason());
+        return ofFault("faults." + fault.index(), fault.planned().fault().kind() + when, fault.reason());
     }
 
     /** Creates the record of a check or threshold that examined nothing. */
-    static FaultWarning ofCheck(String name, String reason) {
+    public static FaultWarning ofCheck(String name, String reason) {
         return new FaultWarning(Topic.CHECK, "checks." + name, name, false, reason, false);
     }
 
@@ -91,9 +90,7 @@ public record FaultWarning(Topic topic, String key, String fault, boolean fired,
             return reason;
         } else if (topic == Topic.CHECK) {
             return fault + " was not exercised" + scope + ": " + reason;
-        } else if (key.equals(SHORT_TEST)) {
-            return "faults occurred without any load from the test: " + reason;
         }
-        return fault + " (" + key + ") " + (fired ? "had no effect" : "never fired") + scope + ": " + reason;
+        return fault + " (" + key + ") " + (fired ? "had no effect" : "did not take place") + scope + ": " + reason;
     }
 }

@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The warnings of many runs: for each fault and setting of a scenario, the number of runs that warned about it. */
 public final class FaultWarnings {
-    /** Chooses the warning to keep, so that the order of the runs does not matter. "Never fired" must hold for every run. */
-    private static final Comparator<FaultWarning> PREFERRED =
-            Comparator.comparing((FaultWarning warning) -> !warning.fired()).thenComparing(FaultWarning::reason);
+    /** Chooses the warning to keep, so that the order of the runs does not matter. */
+    private static final Comparator<FaultWarning> PREFERRED = Comparator.comparing(FaultWarning::reason);
 
     /** Sorts shorter keys first, so that {@code faults.9} comes before {@code faults.10}. */
     private final Map<String, Row> rows =
@@ -86,9 +84,9 @@ public final class FaultWarnings {
                 .toList();
     }
 
-    /** Returns the warnings for a number of runs: the settings that any run warned about, and last the faults that affected no run. */
+    /** Returns the warnings for a number of runs, which are about the settings that any run warned about. */
     public List<String> lines(long runs) {
-        Stream<String> settings = rows.values().stream()
+        return rows.values().stream()
                 .filter(row -> row.warning().topic() == FaultWarning.Topic.SETTING)
                 .map(row -> "in " + Counted.grouped(row.runs()) + " of " + Counted.of(runs, "seed")
                         + (row.smallest() == null
@@ -96,10 +94,7 @@ public final class FaultWarnings {
                                 : (row.runs() > 1 ? " (the smallest is " : " (")
                                         + row.smallest().brief() + ")")
                         + (row.runs() > 1 ? ", for example: " : ", ")
-                        + row.warning().text());
-        return Stream.concat(
-                        settings,
-                        inAll(runs).stream().filter(FaultWarning::fired).map(FaultWarning::textForAllSeeds))
+                        + row.warning().text())
                 .toList();
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
  * @param shown the runs with only the expected failure
  * @param brokenChecks the inconclusive runs in which a check threw an exception
  * @param omitted the faults, checks and thresholds that took place in no run
- * @param tested the passed runs in which a fault had an effect
+ * @param tested the passed runs in which the faults took place
  */
 public record SeedCounts(
         String expect,

@@ -111,7 +111,9 @@ final class VariationTest {
         Map<Object, Long> plans = LongStream.range(0, 30)
                 .boxed()
                 .collect(Collectors.groupingBy(
-                        seed -> Variation.of(BASE, new Seed(seed)).faults(), Collectors.counting()));
+                        seed -> Variation.of(BASE.withCriteria(BASE.checks(), BASE.goals(), List.of()), new Seed(seed))
+                                .faults(),
+                        Collectors.counting()));
         assertEquals(30, plans.size());
     }
 

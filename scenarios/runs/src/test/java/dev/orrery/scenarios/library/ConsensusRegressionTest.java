@@ -5,32 +5,30 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.language.keys.ScenarioReader;
-import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios that exposed real bugs in the replication protocols. */
 final class ConsensusRegressionTest {
 
-    /** Asserts that a scenario passes, and that each of its faults has an effect. */
+    /** Asserts that a scenario passes, which needs each of its faults to take place. */
     private static void assertPasses(long seed, String scenario) throws IOException {
-        assertEquals(List.of(), passing(seed, scenario).plan().warnings(FaultWarning.Topic.FAULT), "seed " + seed);
+        RunResult result = run(seed, scenario);
+        assertTrue(result.outcome().expected(), () -> "seed " + seed + ": " + result.outcome());
     }
 
-    private static RunResult passing(long seed, String scenario) throws IOException {
+    private static RunResult run(long seed, String scenario) throws IOException {
         String text = "name: regression\n" + scenario;
         ScenarioReader.Reading reading = ScenarioReader.read("regression", text);
         assertNotNull(reading.scenario(), reading.problems()::toString);
-        RunResult result = Runs.run(Subject.of(reading.scenario(), text), new Seed(seed), RunOptions.LEAN)
+        return Runs.run(Subject.of(reading.scenario(), text), new Seed(seed), RunOptions.LEAN)
                 .result();
-        assertTrue(result.outcome().expected(), () -> "seed " + seed + ": " + result.outcome());
-        return result;
     }
 
     @Test
@@ -111,7 +109,7 @@ final class ConsensusRegressionTest {
 
     @Test
     void serverOutsideTheReplicaSetIsNotPromoted() throws IOException {
-        passing(1, """
+        RunResult result = run(1, """
                 system: {name: primary-copy, nodes: 3, options: {confirm: majority, fencing: true, heartbeat: 100ms, failover-after: 1s..1010ms}}
                 duration: 3s
                 workload: {name: register, clients: 2, rate: 20/s, mix: {read: 1}}
@@ -120,6 +118,8 @@ final class ConsensusRegressionTest {
                   - {partition: {between: [n1, n3]}, at: 10ms, for: 2s}
                   - {add-node: {name: n4}, at: 20ms}
                 """);
+        // The partition keeps the primary from adding n4, so that fault does not take place.
+        assertEquals(Verdict.PASS, result.amongSeeds(), result.outcome()::toString);
     }
 
     @Test

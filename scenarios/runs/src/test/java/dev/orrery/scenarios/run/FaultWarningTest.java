@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A fault that never fired or had no effect gives a warning, and no other fault does. All runs use seed 1. */
+/** A fault that never fired or touched nothing did not take place, and every other fault did. All runs use seed 1. */
 final class FaultWarningTest {
     private static final Map<String, String> SYSTEMS = Map.of(
             "raft", "system: {name: raft-kv, nodes: 3}\nworkload: {name: register, clients: 2, rate: 100/s}",
@@ -30,7 +31,7 @@ final class FaultWarningTest {
             "idle",
                     "system: {name: central-lock, nodes: 2}\nworkload: {name: critical-section, clients: 1, think: 1h}");
 
-    private static final String WITHOUT_EFFECT = """
+    private static final String UNTOUCHED = """
             idle  | {partition: {target: N2}, at: 1s, for: 1s}              | no message was sent over its links
             raft  | {partition: {block: deliver-and-time-out}, at: 1s, for: 1s} | drops only replies
             raft  | {loss: {percent: 0.0001%}, at: 1s, for: 1s}             | it affected none of the messages
@@ -41,27 +42,32 @@ final class FaultWarningTest {
             idle  | {bandwidth: {rate: 1kB/s, target: N2}, at: 1s, for: 1s} | no message was sent over its links
             idle  | {clog: {target: N2}, at: 1s, for: 1s}                   | no message was sent over its links
             idle  | {kill: {target: N2, moment: unsynced-write}, at: 1s}    | n2 never reached the crash point unsynced-write
-            idle  | {pause: {target: N2}, at: 1s, for: 1s}                  | no message or timer on n2 had to wait
-            idle  | {slow: {target: N2, factor: 9}, at: 1s, for: 1s}        | no message or timer on n2 had to wait
             pool  | {errors: {target: N2, percent: 0.0001%}, at: 1s, for: 1s} | n2 failed no request
             raft  | {timeout: {target: N2, timer: lease}, at: 1s}           | no timer 'lease' was set on n2, only
+            idle  | {disk-slow: {target: N2, factor: 9}, at: 1s, for: 1s}   | n2 did not use the disk
+            idle  | {disk-stall: {target: N2}, at: 1s, for: 1s}             | n2 did not use the disk
+            idle  | {disk-full: {target: N2}, at: 1s, for: 1s}              | no write on n2 needed more disk space
+            idle  | {disk-sync-error: {target: N2}, at: 1s, for: 1s}        | no sync on n2 failed
+            idle  | {disk-ignored-sync: {target: N2}, at: 1s, for: 1s}      | no sync on n2 was ignored
+            raft  | {disk-torn: {target: N2}, at: 1s, for: 1s}              | n2 did not lose power with an unsynced write
+            idle  | {disk-read-error: {target: N2}, at: 1s, for: 1s}        | no disk read on n2 failed
+            idle  | {disk-misdirected: {target: N2, percent: 50%}, at: 1s, for: 1s} | no write on n2 was misdirected
+            paxos | {add-node: {}, at: 1s}                                  | no server acted on add-node n4
+            paxos | {remove-node: {target: N2, leave-after: 1m}, at: 1s}    | no server acted on remove-node n2
+            paxos | {transfer-leadership: {target: N2}, at: 1s}             | no server acted on transfer-leadership n2
+            """;
+
+    private static final String IGNORED = """
+            idle  | {pause: {target: N2}, at: 1s, for: 1s}                  | no message or timer on n2 had to wait
+            idle  | {slow: {target: N2, factor: 9}, at: 1s, for: 1s}        | no message or timer on n2 had to wait
             raft  | {clock-skew: {target: N2, by: 1h}, at: 1s, for: 1s}     | n2 did not read the wall clock during
             raft  | {clock-jump: {target: N2, by: 1h}, at: 1s}              | n2 did not read the wall clock after
             raft  | {clock-strobe: {by: 1h, period: 9ms}, at: 1s, for: 1s}  | did not read the wall clock during
             idle  | {clock-drift: {target: N2, by: 9ppm}, at: 1s, for: 1s}  | n2 used no clock and no timer
-            idle  | {disk-slow: {target: N2, factor: 9}, at: 1s, for: 1s}   | n2 did not use the disk
-            idle  | {disk-stall: {target: N2}, at: 1s, for: 1s}             | n2 did not use the disk
-            idle  | {disk-full: {target: N2}, at: 1s, for: 1s}              | no write on n2 needed more disk space
             raft  | {disk-read-error: {target: N2}, at: 1s, for: 1s}        | no disk read on n2 failed
-            idle  | {disk-sync-error: {target: N2}, at: 1s, for: 1s}        | no sync on n2 failed
-            idle  | {disk-ignored-sync: {target: N2}, at: 1s, for: 1s}      | no sync on n2 was ignored
             raft  | {disk-ignored-sync: {target: N2}, at: 1s, for: 1s}      | n2 lost no unsynced write in a crash
             raft  | {disk-bit-rot: {target: N2}, at: 1s}                    | n2 did not read from the disk
-            raft  | {disk-torn: {target: N2}, at: 1s, for: 1s}              | n2 did not lose power with an unsynced write
             raft  | {disk-misdirected: {percent: 50%}, at: 1s, for: 1s}     | did not read from the disk
-            paxos | {add-node: {}, at: 1s}                                  | no server acted on add-node n4
-            paxos | {remove-node: {target: N2, leave-after: 1m}, at: 1s}    | no server acted on remove-node n2
-            paxos | {transfer-leadership: {target: N2}, at: 1s}             | no server acted on transfer-leadership n2
             raft  | {transfer-leadership: {target: {role: leader}}, at: 1s} | was already the leader
             """;
 
@@ -120,17 +126,27 @@ final class FaultWarningTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = WITHOUT_EFFECT)
-    void faultWithoutEffectGivesAWarning(String system, String fault, String reason) throws IOException {
-        List<String> warnings = warnings(system, fault, "");
-        assertEquals(1, warnings.size(), warnings::toString);
-        assertTrue(warnings.get(0).contains(" at 1s (faults.0) had no effect: "), warnings::toString);
-        assertTrue(warnings.get(0).contains(reason), warnings::toString);
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = UNTOUCHED)
+    void faultThatTouchedNothingDidNotTakePlace(String system, String fault, String reason) throws IOException {
+        List<FaultWarning> omitted = run(system, fault, "").warnings(FaultWarning.Topic.FAULT);
+        assertEquals(
+                List.of("faults.0"), omitted.stream().map(FaultWarning::key).toList());
+        assertFalse(omitted.getFirst().fired());
+        assertTrue(omitted.getFirst().reason().contains(reason), omitted::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = IGNORED)
+    void ignoredFaultTookPlaceWithoutAnEffect(String system, String fault, String reason) throws IOException {
+        ExecutedPlan plan = run(system, fault, "");
+        assertEquals(List.of(), plan.warnings(FaultWarning.Topic.FAULT));
+        assertEquals(List.of(), plan.effective());
+        assertTrue(plan.warnings(FaultWarning.Topic.STEP).getFirst().reason().contains(reason), plan::toString);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = WITH_EFFECT)
-    void faultWithAnEffectGivesNoWarning(String system, String faults) throws IOException {
+    void faultWithAnEffectTookPlace(String system, String faults) throws IOException {
         ExecutedPlan plan = run(system, faults, "");
         assertTrue(
                 !plan.steps().isEmpty()
@@ -153,26 +169,26 @@ final class FaultWarningTest {
         assertEquals(
                 List.of("stop", "rolling", "replace-node"),
                 kinds.stream()
-                        .filter(kind -> !WITHOUT_EFFECT.contains("{" + kind + ":"))
+                        .filter(kind -> !(UNTOUCHED + IGNORED).contains("{" + kind + ":"))
                         .toList(),
                 "only faults that always have an effect when they fire may be missing");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {kill: {target: {role: leader}}, at: 1ms}                | kill at 1ms (faults.0) never fired: no node matches one of role leader. To wait for one, use 'when: {role: leader}'
-            {kill: {target: N2}, at: 1s}, {stop: {target: N2}, at: 2s} | stop at 2s (faults.1) never fired: n2 is down
-            {kill: {}, when: {event: leader-elected, term: 99}}      | kill (faults.0) never fired: no node reported event leader-elected, term == 99
-            {kill: {}, when: {event: leader-elected, after: 2.99s}}  | kill (faults.0) never fired: the run ended at 3s, before it was due
+            {kill: {target: {role: leader}}, at: 1ms}                | kill at 1ms (faults.0) did not take place: no node matches one of role leader. To wait for one, use 'when: {role: leader}'
+            {kill: {target: N2}, at: 1s}, {stop: {target: N2}, at: 2s} | stop at 2s (faults.1) did not take place: n2 is down
+            {kill: {}, when: {event: leader-elected, term: 99}}      | kill (faults.0) did not take place: no node reported event leader-elected, term == 99
+            {kill: {}, when: {event: leader-elected, after: 2.99s}}  | kill (faults.0) did not take place: the run ended at 3s, before it was due
             """)
-    void faultThatNeverFiredGivesAWarning(String faults, String warning) throws IOException {
+    void faultThatNeverFiredDidNotTakePlace(String faults, String warning) throws IOException {
         assertEquals(List.of(warning), warnings("raft", faults, ""));
     }
 
     @Test
-    void faultThatIsDueAfterTheHealGivesAWarning() throws IOException {
+    void faultThatIsDueAfterTheHealDidNotTakePlace() throws IOException {
         assertEquals(
-                List.of("kill every 1s (faults.0) never fired: the faults were healed at 1s, before it was due"),
+                List.of("kill every 1s (faults.0) did not take place: the faults were healed at 1s, before it was due"),
                 warnings("raft", "{kill: {}, every: {period: 1s, first: 2s}}", "heal: {at: 1s}"));
     }
 

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
@@ -180,7 +181,11 @@ final class MeasuredPassTest {
                     faults: [{%s, at: 5250ms, for: 30s}]
                     checks: [deadlock-free]
                     """.formatted(system, system.equals("redlock") ? "ttl" : "lease", fault), 1);
-            assertEquals(Verdict.PASS, result.outcome().verdict(), result.checks()::toString);
+            // Redlock's stores do not use their disks.
+            Verdict expected =
+                    system.equals("redlock") && fault.startsWith("disk") ? Verdict.INCONCLUSIVE : Verdict.PASS;
+            assertTrue(result.checks().getFirst().isPassed(), result.checks()::toString);
+            assertEquals(expected, result.outcome().verdict(), result.checks()::toString);
         }
     }
 

@@ -95,10 +95,6 @@ public final class SweepSummary {
         if (!operations.isEmpty()) {
             addField("operations", "never successful: " + String.join(", ", operations));
         }
-        HuntScope hunt = summary.hunt();
-        if (hunt != null) {
-            addNames("not checked", hunt.skipped(), "a hunt varies the load and the faults");
-        }
     }
 
     /** Adds the failures or doubts of checks. Each threshold has its own line. */

@@ -33,7 +33,7 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
         startup(judged).ifPresent(warnings::add);
         if (!isHunt) {
             warnings.addAll(SettingWarnings.of(judged));
-            warnings.addAll(FaultWarnings.of(judged));
+            earlyFailure(judged).ifPresent(warnings::add);
             if (played.course() instanceof ServiceCourse course) {
                 warnings.addAll(ServiceWarnings.of(course, played));
             }
@@ -53,6 +53,22 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
         Optional<FaultWarning> blocking =
                 BlockingSettings.of(measured.played(), measured.requests().ledger(), rerun);
         return new Advice(Stream.concat(blocking.stream(), warnings.stream()).toList(), programNotice);
+    }
+
+    /** Returns a warning if the run failed before any of its faults. */
+    private static Optional<FaultWarning> earlyFailure(JudgedRun judged) {
+        PlayedRun played = judged.measured().played();
+        boolean isEarly = judged.hasViolation()
+                && !judged.outcome().expected()
+                && played.broken() == null
+                && played.endedAt() < played.scenario().duration()
+                && !played.scenario().faults().faults().isEmpty()
+                && played.faults().executed().isEmpty();
+        return isEarly
+                ? Optional.of(FaultWarning.ofSetting(
+                        "first fault",
+                        "the run failed before its first fault: to see the faults too, run its seed with --keep-going"))
+                : Optional.empty();
     }
 
     /** Returns a warning if a program crashed, although a fault explains it. */

@@ -3,7 +3,6 @@ package dev.orrery.scenarios.run.advise;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.result.FaultWarning;
-import dev.orrery.scenarios.run.judge.ServiceVerdicts;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.ServiceCourse;
 import dev.orrery.scenarios.run.play.TestHistory;
@@ -15,16 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class ServiceWarnings {
     private ServiceWarnings() {}
 
-    /** Returns warnings if the test missed most or all of the faults. Computing takes no virtual time, so this happens easily. */
+    /** Returns warnings about roles that no node took, and about a history without times. */
     static List<FaultWarning> of(ServiceCourse run, PlayedRun played) {
         Scenario scenario = played.scenario();
-        ServiceVerdicts verdicts = new ServiceVerdicts(run, played);
         List<FaultWarning> warnings = new ArrayList<>();
-        boolean missesFaults = scenario.faults().nemesis() != null
-                || played.faults().executed().stream().anyMatch(fault -> fault.at() >= run.ranUntil());
-        if (run.isComplete() && verdicts.endedEarly() && missesFaults) {
-            warnings.add(FaultWarning.ofFault(FaultWarning.SHORT_TEST, "the test", true, verdicts.earlyEnd()));
-        }
         ServiceSystem.of(scenario).orElseThrow().services().values().stream()
                 .flatMap(service -> service.roles().entrySet().stream())
                 .distinct()

@@ -10,18 +10,15 @@ import dev.orrery.scenarios.run.play.CrashRule;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.ServiceCourse;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.node.ProcessExit;
-import dev.orrery.sim.time.Durations;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The checks {@link StandingCheck#TEST} and {@link StandingCheck#PROGRAMS_RUN} of a run with services that has ended. */
-public final class ServiceVerdicts {
+final class ServiceVerdicts {
     private static final String TEST = StandingCheck.TEST.text();
     private static final String PROGRAMS = StandingCheck.PROGRAMS_RUN.text();
 
@@ -29,7 +26,7 @@ public final class ServiceVerdicts {
     private final PlayedRun played;
     private final Scenario scenario;
 
-    public ServiceVerdicts(ServiceCourse run, PlayedRun played) {
+    ServiceVerdicts(ServiceCourse run, PlayedRun played) {
         this.run = run;
         this.played = played;
         scenario = played.scenario();
@@ -114,15 +111,9 @@ public final class ServiceVerdicts {
     /** Returns the verdict on a test whose commands all succeeded. */
     private CheckVerdict passedTest() {
         ServiceSystem.TestSpec test = ServiceSystem.of(scenario).orElseThrow().test();
-        Predicate<ExecutedFault> isSeen = fault -> test.verify() != null || fault.at() < run.ranUntil();
-        long seen = played.faults().executed().stream().filter(isSeen).count();
-        long effective = played.faults().effective().stream().filter(isSeen).count();
-        if (seen == 0 && test.verify() == null && endedEarly()) {
-            return Verdicts.unknown(TEST, "no fault occurred during the test, because " + earlyEnd());
-        }
-        if (seen == 0 && scenario.faults().hasFaults()) {
-            return Verdicts.omitted(TEST, "no fault occurred before the test finished");
-        }
+        long effective = played.faults().effective().stream()
+                .filter(fault -> !played.faults().omitted().containsKey(fault.id()))
+                .count();
         String commands = test.run() == null ? "verify" : test.verify() == null ? "run" : "run and verify";
         return new CheckVerdict(
                 TEST,
@@ -206,18 +197,5 @@ public final class ServiceVerdicts {
                                 .orElse(""))
                 .orElse("");
         return message.isEmpty() ? "no service crashed" : message + lastError;
-    }
-
-    /** Returns whether the test was over before half of the time for the faults had passed. */
-    public boolean endedEarly() {
-        return scenario.faults().hasFaults()
-                && run.ranUntil() >= 0
-                && run.ranUntil() - run.readyAt() < scenario.duration() / 2;
-    }
-
-    /** Describes how soon the test was over. */
-    public String earlyEnd() {
-        return "the run command finished after " + Durations.brief(run.ranUntil() - run.readyAt()) + " of "
-                + Durations.format(scenario.duration()) + ". Let it send requests for the whole duration";
     }
 }
