@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../orrery-scenario.schema.json
 name: raft-clock-strobe
 description: >
-  Clocks jump back and forth by an hour, and some run a fifth too fast. Raft never reads the wall clock, so the run
-  warns that the jumps had no effect. The drift changes its timers, which can affect leadership but not safety.
+  Clocks jump back and forth by an hour, and some run a fifth too fast. Raft never reads the wall clock, so the
+  jumps have no effect. The drift changes its timers, which can affect leadership but not safety.
 system: {name: raft-kv, nodes: 5}
 duration: 60s
 network: {latency: {distribution: lognormal, median: 1ms, p99: 8ms}}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: redlock-clock-jump-monotonic
 description: >
-  The same clock jump, but the stores let keys expire by a monotonic clock, so mutual exclusion holds. The run warns
-  that the jump had no effect, which is the purpose of that setting.
+  The same clock jump, but the stores let keys expire by a monotonic clock, so mutual exclusion holds. The jump has
+  no effect, which is the purpose of that setting.
 system: {name: redlock, servers: 5, options: {ttl: 10s, expiry-clock: monotonic}}
 seed: 1
 duration: 20s
