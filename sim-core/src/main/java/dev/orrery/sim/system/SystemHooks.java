@@ -211,6 +211,14 @@ public interface SystemHooks {
         return false;
     }
 
+    /**
+     * Returns whether its servers pass a partition by not needing each other. A partition then takes place even if it blocks no message. By
+     * default, it must block one.
+     */
+    default boolean mayIgnorePartitions() {
+        return false;
+    }
+
     /** Returns whether these options select a user's classes, on which results then depend. By default, they do not. */
     default boolean usesPlugins(Options options) {
         return false;

@@ -13,6 +13,7 @@ import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Nemesis;
+import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.network.Delivery;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,11 @@ final class Omissions {
         FaultRecord faults = played.faults();
         List<FaultWarning> omitted = new ArrayList<>();
         if (!isVariation) {
-            faults.ineffective().forEach(fault -> omitted.add(FaultWarning.of(fault)));
+            boolean mayIgnore = played.scenario().system().hooks().mayIgnorePartitions();
+            faults.ineffective().stream()
+                    .filter(fault ->
+                            !(mayIgnore && fault.fired() && fault.planned().fault() instanceof Partition))
+                    .forEach(fault -> omitted.add(FaultWarning.of(fault)));
         }
         if (played.end() != RunEnd.REACHED) {
             return omitted;
