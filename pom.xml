@@ -6,7 +6,7 @@
 
   <groupId>dev.orrery</groupId>
   <artifactId>orrery</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>Orrery</name>
   <description>A deterministic simulator for distributed systems.</description>

@@ -14,7 +14,7 @@
     <dependency>
       <groupId>dev.orrery</groupId>
       <artifactId>sim-core</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

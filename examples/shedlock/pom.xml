@@ -13,7 +13,7 @@
     <dependency>
       <groupId>dev.orrery</groupId>
       <artifactId>orrery-programs</artifactId>
-      <version>0.8.0</version>
+      <version>0.9.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
