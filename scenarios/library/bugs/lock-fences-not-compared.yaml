@@ -3,7 +3,7 @@ name: lock-fences-not-compared
 description: >
   A planted bug: the lock issues fencing tokens, but the resource does not compare them (L11). So it accepts the late
   write of a former holder, which the network had delayed.
-system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: true, mutant: L11}}
+system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: true, mutant: L11, checks-lease: true}}
 seed: 0x1
 duration: 30s
 network: {latency: 1ms..5ms}

@@ -3,7 +3,7 @@ name: lock-partial-locks-stay
 description: >
   A planted bug: a Redlock client that did not get a majority leaves its keys in the other stores (L08). With a ttl of
   one minute, clients that each locked some of the stores block each other.
-system: {name: redlock, servers: 5, options: {ttl: 60s, mutant: L08}}
+system: {name: redlock, servers: 5, options: {ttl: 60s, mutant: L08, checks-lease: true}}
 seed: 0x1
 duration: 30s
 network: {latency: 1ms..10ms}

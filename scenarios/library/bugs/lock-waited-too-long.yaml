@@ -4,7 +4,7 @@ description: >
   A planted bug: a client that has waited for the lock takes it without checking whether its lease has expired
   meanwhile (L15), as etcd's locks did in 2019. A client that pauses while it waits loses its place in the queue, and
   enters together with the holder.
-system: {name: raft-lease-lock, servers: 3, options: {lease: 1s, mutant: L15}}
+system: {name: raft-lease-lock, servers: 3, options: {lease: 1s, mutant: L15, checks-lease: true}}
 seed: 0x1
 duration: 30s
 network: {latency: 1ms..5ms}

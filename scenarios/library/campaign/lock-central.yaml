@@ -3,7 +3,7 @@ name: lock-central
 description: >
   Part of the bug-finding campaign: a lock server, a resource that checks fencing tokens, and a network with delays,
   clogged links and partitions.
-system: {name: central-lock, servers: 1, options: {lease: 500ms, client-retry: 50ms, fencing: true}}
+system: {name: central-lock, servers: 1, options: {lease: 500ms, client-retry: 50ms, fencing: true, checks-lease: true}}
 duration: 12s
 network: {latency: 1ms..20ms, duplicate: 2%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}

@@ -7,7 +7,7 @@ system:
   name: lamport-lock
   servers: 8
   options: {retransmit: 20ms, leave-out-after: 200ms, lease: 300ms, drift-bound-ppm: 50000, fencing: true, reentrant: true,
-    client-retry: 30ms}
+    client-retry: 30ms, checks-lease: true}
 duration: 7s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}

@@ -6,7 +6,7 @@ description: >
 system:
   name: maekawa-lock
   servers: 13
-  options: {retransmit: 100ms, lease: 200ms, fencing: true, client-retry: 50ms}
+  options: {retransmit: 100ms, lease: 200ms, fencing: true, client-retry: 50ms, checks-lease: true}
 duration: 2s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}

@@ -2,7 +2,7 @@
 name: lock-maekawa
 description: >
   Part of the bug-finding campaign: seven peers with quorums of three, under partitions and loss.
-system: {name: maekawa-lock, servers: 7, options: {retransmit: 100ms, client-retry: 50ms}}
+system: {name: maekawa-lock, servers: 7, options: {retransmit: 100ms, client-retry: 50ms, checks-lease: true}}
 duration: 12s
 network: {latency: 1ms..20ms, loss: 2%, duplicate: 2%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}

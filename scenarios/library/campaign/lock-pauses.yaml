@@ -2,7 +2,7 @@
 name: lock-pauses
 description: >
   Part of the bug-finding campaign: a lock server, and clients that pause for longer than their lease.
-system: {name: central-lock, servers: 1, options: {lease: 500ms, client-retry: 50ms}}
+system: {name: central-lock, servers: 1, options: {lease: 500ms, client-retry: 50ms, checks-lease: true}}
 duration: 12s
 network: {latency: 1ms..20ms}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}

@@ -6,7 +6,7 @@ system:
   name: raft-lock
   servers: 3
   options: {expiry-interval: 20ms, lock-delay: 50ms, renewal-interval: 60ms, renewal-timeout: 150ms, poll: 10ms, snapshot-after: 30,
-    lease: 300ms, drift-bound-ppm: 50000, fencing: true, reentrant: true, client-retry: 30ms}
+    lease: 300ms, drift-bound-ppm: 50000, fencing: true, reentrant: true, client-retry: 30ms, checks-lease: true}
 duration: 9s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}

@@ -3,7 +3,7 @@ name: lock-raft-lease
 description: >
   Part of the bug-finding campaign: leases on Raft, a resource that checks fencing tokens, servers that crash, and
   clients that pause and are partitioned.
-system: {name: raft-lease-lock, servers: 3, options: {lease: 500ms, client-retry: 50ms, fencing: true}}
+system: {name: raft-lease-lock, servers: 3, options: {lease: 500ms, client-retry: 50ms, fencing: true, checks-lease: true}}
 duration: 12s
 network: {latency: 1ms..10ms, loss: 1%, duplicate: 1%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-raft
 description: Holders of a fenced lock on Raft re-enter it, pause and crash, while its servers also crash.
-system: {name: raft-lock, servers: 3, options: {lease: 500ms, client-retry: 50ms, fencing: true, reentrant: true, poll: 5ms, drift-bound-ppm: 20000, snapshot-after: 40}}
+system: {name: raft-lock, servers: 3, options: {lease: 500ms, client-retry: 50ms, fencing: true, reentrant: true, poll: 5ms, drift-bound-ppm: 20000, snapshot-after: 40, checks-lease: true}}
 duration: 6s
 network: {latency: 1ms..10ms, duplicate: 1%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}

@@ -7,7 +7,7 @@ system:
   name: redlock
   servers: 5
   options: {ttl: 300ms, quorum: 4, retry-delay: 5ms..40ms, renewal-interval: 50ms, durable: true, fencing: true, reentrant: true,
-    client-retry: 30ms}
+    client-retry: 30ms, checks-lease: true}
 duration: 6s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}

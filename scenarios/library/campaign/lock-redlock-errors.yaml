@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-redlock-errors
 description: The stores sync their keys and the resource syncs its fencing tokens, under sync errors, read errors and power failures.
-system: {name: redlock, servers: 3, options: {ttl: 500ms, durable: true, client-retry: 50ms, fencing: true, expiry-clock: monotonic}}
+system: {name: redlock, servers: 3, options: {ttl: 500ms, durable: true, client-retry: 50ms, fencing: true, expiry-clock: monotonic, checks-lease: true}}
 duration: 6s
 network: {latency: 1ms..10ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..5ms}

@@ -3,7 +3,7 @@ name: lock-redlock
 description: >
   Part of the bug-finding campaign: five stores that lose their keys in a crash and whose clocks jump, and a resource
   that checks fencing tokens.
-system: {name: redlock, servers: 5, options: {ttl: 1s, store-timeout: 60ms, client-retry: 50ms, fencing: true, prolong: true, expiry-clock: monotonic}}
+system: {name: redlock, servers: 5, options: {ttl: 1s, store-timeout: 60ms, client-retry: 50ms, fencing: true, prolong: true, expiry-clock: monotonic, checks-lease: true, delayed-restart: true}}
 duration: 12s
 network: {latency: 1ms..20ms, loss: 1%, duplicate: 1%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}

@@ -3,7 +3,7 @@ name: lock-ricart-agrawala
 description: >
   Part of the bug-finding campaign: five peers that send each request to all others, under partitions, loss and
   duplicates.
-system: {name: ricart-agrawala-lock, servers: 5, options: {retransmit: 100ms, client-retry: 50ms}}
+system: {name: ricart-agrawala-lock, servers: 5, options: {retransmit: 100ms, client-retry: 50ms, checks-lease: true}}
 duration: 12s
 network: {latency: 1ms..20ms, loss: 2%, duplicate: 2%}
 disk: {sync: {distribution: lognormal, median: 2ms, p99: 30ms}}

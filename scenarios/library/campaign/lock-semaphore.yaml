@@ -5,7 +5,7 @@ description: >
 system:
   name: raft-lock
   servers: 3
-  options: {lease: 400ms, permits: 2, client-retry: 50ms}
+  options: {lease: 400ms, permits: 2, client-retry: 50ms, checks-lease: true}
 duration: 5s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}

@@ -5,7 +5,7 @@ description: >
 system:
   name: suzuki-kasami-lock
   servers: 4
-  options: {token-timeout: 100ms, lease: 300ms, drift-bound-ppm: 50000, fencing: true, reentrant: true, client-retry: 30ms}
+  options: {token-timeout: 100ms, lease: 300ms, drift-bound-ppm: 50000, fencing: true, reentrant: true, client-retry: 30ms, checks-lease: true}
 duration: 8s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}

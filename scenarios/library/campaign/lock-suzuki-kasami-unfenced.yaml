@@ -6,7 +6,7 @@ description: >
 system:
   name: suzuki-kasami-lock
   servers: 3
-  options: {lease: 300ms, token-timeout: 150ms, client-retry: 50ms}
+  options: {lease: 300ms, token-timeout: 150ms, client-retry: 50ms, checks-lease: true}
 duration: 5s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}

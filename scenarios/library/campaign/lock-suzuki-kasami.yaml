@@ -3,7 +3,7 @@ name: lock-suzuki-kasami
 description: >
   Part of the bug-finding campaign: five peers that pass a token around and often lose it, because they crash, pause and
   are partitioned.
-system: {name: suzuki-kasami-lock, servers: 5, options: {lease: 500ms, token-timeout: 250ms, client-retry: 50ms, fencing: true}}
+system: {name: suzuki-kasami-lock, servers: 5, options: {lease: 500ms, token-timeout: 250ms, client-retry: 50ms, fencing: true, checks-lease: true}}
 duration: 14s
 network: {latency: {distribution: lognormal, median: 2ms, p99: 40ms}, loss: 2%, duplicate: 2%}
 disk: {sync: {distribution: lognormal, median: 3ms, p99: 60ms}}

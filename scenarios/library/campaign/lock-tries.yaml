@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-tries
 description: Clients try to acquire and extend a lock with short leases on Raft, while their messages are delayed and servers restart from snapshots.
-system: {name: raft-lease-lock, servers: 3, options: {lease: 200ms, client-retry: 50ms, fencing: true, snapshot-after: 20}}
+system: {name: raft-lease-lock, servers: 3, options: {lease: 200ms, client-retry: 50ms, fencing: true, snapshot-after: 20, checks-lease: true}}
 duration: 6s
 network: {latency: 1ms..10ms, duplicate: 1%}
 workload: {name: critical-section, clients: 3, think: 20ms, timeout: 2s, mix: {acquire: 1, try: 1}, options: {length: 10ms..300ms, extend: true, guards: bank}}

@@ -3,7 +3,7 @@ name: bank-fenced
 description: >
   The same pauses, but the bank has seen a higher fencing token and rejects the late transfer. The total balance does
   not change.
-system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false, fencing: true}}
+system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: true}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..7ms}

@@ -3,7 +3,7 @@ name: bank
 description: >
   The lock protects the accounts of a bank. A client pauses during a transfer until its lease has expired, then writes
   balances that others have changed meanwhile (L01), and money is lost.
-system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false}}
+system: {name: central-lock, servers: 1, options: {lease: 1s}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..6ms}

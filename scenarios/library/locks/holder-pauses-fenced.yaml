@@ -3,7 +3,7 @@ name: holder-pauses-fenced
 description: >
   The holder pauses past the end of its lease and writes without checking its clock, but the resource has seen a higher
   fencing token and rejects the write. Fencing protects where clocks cannot.
-system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false, fencing: true}}
+system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: true}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..5ms}

@@ -3,7 +3,7 @@ name: holder-pauses
 description: >
   Kleppmann's second schedule: the holder pauses, as in a long garbage collection, until its lease has expired and
   another client has the lock. Then it writes without checking its clock (L01), and an update is lost.
-system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false}}
+system: {name: central-lock, servers: 1, options: {lease: 1s}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..3ms}

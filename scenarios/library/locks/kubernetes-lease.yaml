@@ -10,7 +10,7 @@ description: >
 system:
   name: raft-lock
   servers: 3
-  options: {lease: 15s, renewal-timeout: 10s, renewal-interval: 2s, poll: 2s, expiry-interval: 100ms}
+  options: {lease: 15s, renewal-timeout: 10s, renewal-interval: 2s, poll: 2s, expiry-interval: 100ms, checks-lease: true}
 seed: 1
 duration: 150s
 workload: {name: leader-election, clients: 3}

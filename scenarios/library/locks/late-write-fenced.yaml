@@ -3,7 +3,7 @@ name: late-write-fenced
 description: >
   The network delays a holder's write until its lease has expired, and the resource rejects the write because of its
   fencing token.
-system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: true}}
+system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: true, checks-lease: true}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..4ms}

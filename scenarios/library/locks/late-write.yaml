@@ -3,7 +3,7 @@ name: late-write
 description: >
   The holder checks its clock and writes in time, but the network delays the write until the lease has expired and
   another client has written. Without fencing, even a correct client loses an update.
-system: {name: central-lock, servers: 1, options: {lease: 1s}}
+system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: true}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..3ms}

@@ -7,7 +7,7 @@ description: >
 # Redisson's defaults: lockWatchdogTimeout 30s, renewed every 10s. The holder is not interrupted when its key expires.
 # Not modelled: Redis replicas and their failover, and the notification of waiting clients, which poll here. RFencedLock
 # takes its tokens from Redis, but here the resource issues them.
-system: {name: redlock, servers: 1, options: {ttl: 30s, renewal-interval: 10s, checks-lease: false}}
+system: {name: redlock, servers: 1, options: {ttl: 30s, renewal-interval: 10s}}
 seed: 1
 duration: 90s
 workload: {name: leader-election, clients: 2}

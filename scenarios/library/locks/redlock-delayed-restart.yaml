@@ -3,7 +3,7 @@ name: redlock-delayed-restart
 description: >
   Stores without durable keys stay unavailable for one ttl after a crash. No second client gets the lock, but during
   that time no client can get it at all.
-system: {name: redlock, servers: 5, options: {ttl: 5s}}
+system: {name: redlock, servers: 5, options: {ttl: 5s, delayed-restart: true}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..3ms}

@@ -3,7 +3,7 @@ name: redlock-holder-pauses
 description: >
   Kleppmann's second schedule with Redlock: the holder pauses past the expiry of its keys, and writes without checking
   its clock (L01). A majority of stores does not help.
-system: {name: redlock, servers: 5, options: {ttl: 1s, checks-lease: false}}
+system: {name: redlock, servers: 5, options: {ttl: 1s}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..3ms}

@@ -3,7 +3,7 @@ name: redlock-restart-fenced
 description: >
   The same stores restart immediately without their keys, and a second client gets the lock. But the resource issues
   fencing tokens and rejects the lower one.
-system: {name: redlock, servers: 5, options: {ttl: 5s, delayed-restart: false, fencing: true}}
+system: {name: redlock, servers: 5, options: {ttl: 5s, fencing: true}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..4ms}

@@ -3,7 +3,7 @@ name: redlock-restart-without-keys
 description: >
   A majority of Redlock's stores crashes and restarts immediately without its keys, and a second client gets the
   lock.
-system: {name: redlock, servers: 5, options: {ttl: 5s, delayed-restart: false}}
+system: {name: redlock, servers: 5, options: {ttl: 5s}}
 seed: 1
 duration: 30s
 network: {latency: 1ms..3ms}

@@ -7,7 +7,7 @@ description: >
 # lockAtLeastFor is 0s by default. lockAtMostFor has no default, and 10m is the example in ShedLock's documentation.
 # Not modelled: ShedLock writes the minimum hold time to its store, and most of its providers compare times by the
 # clients' clocks. Here the client keeps the lock, and one store expires it by the store's clock.
-system: {name: redlock, servers: 1, options: {ttl: 10m, durable: true, checks-lease: false}}
+system: {name: redlock, servers: 1, options: {ttl: 10m, durable: true}}
 seed: 1
 duration: 65m
 clock: {skew: 2s}

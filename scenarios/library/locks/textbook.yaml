@@ -9,13 +9,13 @@ duration: 40s
 network: {latency: 250us..500us}
 workload: {name: critical-section, clients: 5, think: 20ms, options: {length: 5ms, most-bypasses: 8}}
 faults:
-  - delay: {by: 10ms}
+  - delay: {by: 10ms, peers: servers}
     at: 10s
     for: 10s
-  - delay: {by: 40ms}
+  - delay: {by: 40ms, peers: servers}
     at: 20s
     for: 10s
-  - delay: {by: 150ms}
+  - delay: {by: 150ms, peers: servers}
     at: 30s
     for: 10s
 goals: [entered]

@@ -2,7 +2,7 @@
 name: redlock-clock-jump-fenced
 description: >
   The same clock jump, but the resource issues fencing tokens and rejects the lower one, so no update is lost.
-system: {name: real-redis-lock, nodes: [r1, r2, r3, r4, r5, store], options: {topology: redlock, store-timeout: 50ms, fencing: true}}
+system: {name: real-redis-lock, servers: [r1, r2, r3, r4, r5], resource: store, options: {topology: redlock, store-timeout: 50ms, fencing: true}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..3ms}

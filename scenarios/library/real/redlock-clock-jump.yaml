@@ -3,7 +3,7 @@ name: redlock-clock-jump
 description: >
   Redlock on five real Redis servers. The clock of one server jumps forward, its key expires early, and a second
   client gets a majority. locks/redlock-clock-jump is the same scenario on the model.
-system: {name: real-redis-lock, nodes: [r1, r2, r3, r4, r5, store], options: {topology: redlock, store-timeout: 50ms}}
+system: {name: real-redis-lock, servers: [r1, r2, r3, r4, r5], resource: store, options: {topology: redlock, store-timeout: 50ms}}
 seed: 1
 duration: 20s
 network: {latency: 1ms..3ms}

@@ -5,7 +5,8 @@ description: >
   promote a replica. The old primary keeps serving the client on its side.
 system:
   name: real-redis-lock
-  nodes: [r1, r2, r3, s1, s2, s3, store]
+  servers: [r1, r2, r3, s1, s2, s3]
+  resource: store
   options:
     topology: sentinel
     sentinel-config: sentinel down-after-milliseconds main 2000

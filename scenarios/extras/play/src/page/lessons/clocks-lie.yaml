@@ -6,7 +6,7 @@
 # solution: set the clock of n3 10 s ahead | faults.+={clock-jump: {target: {nodes: [n3]}, by: 10s}, at: 1s}
 name: clocks-lie
 description: In Redlock, five servers each grant a lease and expire it by their own clock. Each client can reach only three of them. Make two clients hold the lock at the same time.
-system: {name: redlock, nodes: 6, options: {ttl: 8s}}
+system: {name: redlock, servers: 5, options: {ttl: 8s}}
 seed: 1
 duration: 12s
 network: {latency: 5ms..15ms}

@@ -6,7 +6,7 @@
 # solution: pause c1 for 3 s | faults.+={pause: {target: {nodes: [c1]}}, at: 300ms, for: 3s}
 name: expired-lease
 description: Clients take turns to update the storage server S2 while they hold the lock. The lease expires if its holder stops renewing it. Make two clients update the storage at the same time.
-system: {name: central-lock, nodes: 2, options: {lease: 1s, mutant: L01}}
+system: {name: central-lock, servers: 1, options: {lease: 1s, mutant: L01}}
 seed: 1
 duration: 8s
 network: {latency: 10ms..30ms}

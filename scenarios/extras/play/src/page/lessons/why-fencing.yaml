@@ -6,7 +6,7 @@
 # solution: pause c1 for 3 s | faults.+={pause: {target: {nodes: [c1]}}, at: 300ms, for: 3s}
 name: why-fencing
 description: Now each grant comes with a higher fencing token, and the storage remembers the highest token that it has seen. Make it reject a late write.
-system: {name: central-lock, nodes: 2, options: {lease: 1s, mutant: L01, fencing: true}}
+system: {name: central-lock, servers: 1, options: {lease: 1s, mutant: L01, fencing: true}}
 seed: 1
 duration: 8s
 network: {latency: 10ms..30ms}

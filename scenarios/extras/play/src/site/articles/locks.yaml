@@ -14,7 +14,7 @@ sections:
     figure:
       scenario: |
         name: frozen-holder
-        system: {name: central-lock, nodes: 2, options: {lease: 1s, checks-lease: false}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -70,7 +70,7 @@ sections:
     figure:
       scenario: |
         name: frozen-transfer
-        system: {name: central-lock, nodes: 2, options: {lease: 1s, checks-lease: false}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -113,7 +113,7 @@ sections:
     figure:
       scenario: |
         name: length-of-a-lease
-        system: {name: central-lock, nodes: 2, options: {lease: ${lease}s, checks-lease: false}}
+        system: {name: central-lock, servers: 1, options: {lease: ${lease}s, checks-lease: false}}
         seed: 4
         duration: 6s
         network: {latency: 40ms..50ms}
@@ -151,7 +151,7 @@ sections:
     figure:
       scenario: |
         name: careful-holder
-        system: {name: central-lock, nodes: 2, options: {lease: 1s, client-retry: 5s}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, client-retry: 5s}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -199,7 +199,7 @@ sections:
     figure:
       scenario: |
         name: fencing
-        system: {name: central-lock, nodes: 2, options: {lease: 1s, checks-lease: false, fencing: ${checked}}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false, fencing: ${checked}}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -258,10 +258,10 @@ sections:
         - name: servers
           label: {en: The lock service has, zh: 锁服务使用}
           choices:
-            - {value: 1, label: {en: one server, zh: 一台服务器}, with: {system: "{name: central-lock, nodes: 2, options: {lease: 1s}}", election: ""}}
+            - {value: 1, label: {en: one server, zh: 一台服务器}, with: {system: "{name: central-lock, servers: 1, options: {lease: 1s}}", election: ""}}
             - value: 3
               label: {en: three servers, zh: 三台服务器}
-              with: {system: "{name: raft-lock, nodes: 4, options: {lease: 1s}}", election: "{timeout: {target: {nodes: [n1]}, timer: election}, at: 10ms}, "}
+              with: {system: "{name: raft-lock, servers: 3, options: {lease: 1s}}", election: "{timeout: {target: {nodes: [n1]}, timer: election}, at: 10ms}, "}
       views: [lock, timeline]
       time: {until: 4, takes: 7}
       question:
@@ -298,7 +298,7 @@ sections:
     figure:
       scenario: |
         name: redlock-clock
-        system: {name: redlock, nodes: 6, options: {ttl: 4s, expiry-clock: ${expiry}}}
+        system: {name: redlock, servers: 5, options: {ttl: 4s, expiry-clock: ${expiry}}}
         seed: 3
         duration: 3s
         network: {latency: 10ms..20ms}
@@ -353,7 +353,7 @@ sections:
     figure:
       scenario: |
         name: random-freezes
-        system: {name: central-lock, nodes: 2, options: {lease: 1s, checks-lease: false, fencing: ${checked}}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false, fencing: ${checked}}}
         duration: 6s
         network: {latency: 10ms..20ms}
         workload: {name: critical-section, clients: 2, think: 200ms..900ms, timeout: 10s, options: {length: 300ms}}

@@ -40,7 +40,7 @@ public final class RealEtcdLock extends RealLock {
 
     @Override
     public String description() {
-        return "A lock on the installed etcd: a key with a lease, which a transaction creates. The last node is the protected resource. Requires Linux.";
+        return "A lock on the installed etcd: a key with a lease, which a transaction creates. Requires Linux.";
     }
 
     @Override

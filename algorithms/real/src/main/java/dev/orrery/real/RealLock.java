@@ -90,7 +90,7 @@ abstract class RealLock extends LockProvider implements NativeSystem {
         if (!nodes.isEmpty()
                 && (nodes.get(locking).command() != null
                         || !nodes.get(locking).files().isEmpty())) {
-            return "the last node is the protected resource, so it cannot have a command or files: add a node after it";
+            return "the protected resource cannot have a command or files: move them to a server";
         }
         return problem(Deployment.of(locking, nodes, options));
     }

@@ -46,7 +46,7 @@ public final class RealRedisLock extends RealLock {
 
     @Override
     public String description() {
-        return "A lock with SET NX PX on the installed Redis: on one primary, with Sentinel, or as Redlock. The last node is the protected resource. Requires Linux.";
+        return "A lock with SET NX PX on the installed Redis: on one primary, with Sentinel, or as Redlock. Requires Linux.";
     }
 
     @Override

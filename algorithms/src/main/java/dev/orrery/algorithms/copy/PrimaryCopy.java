@@ -50,12 +50,13 @@ public final class PrimaryCopy implements SystemProvider, SystemHooks {
             List.of("latest", "any"),
             "Replica to promote: the most up-to-date replica that takes part in the failover, or any replica.");
     private static final Option<Long> PROMOTION_LAG = Option.count(
-            "promotion-lag",
-            0,
-            0,
-            Long.MAX_VALUE,
-            "Maximum number of bytes of the primary's log that a replica may lack to be promoted by monitors or a"
-                    + " lease. A write takes about 50 bytes. 0 means no limit.");
+                    "promotion-lag",
+                    0,
+                    0,
+                    Long.MAX_VALUE,
+                    "Maximum number of bytes of the primary's log that a replica may lack to be promoted by monitors or a"
+                            + " lease. A write takes about 50 bytes. 0 means no limit.")
+            .ignoredWith("failover", Deciders.VOTE);
     private static final Option<Boolean> FENCING = Option.flag(
             "fencing",
             false,
@@ -66,28 +67,32 @@ public final class PrimaryCopy implements SystemProvider, SystemHooks {
             "Time for which a primary with fencing tries to reach a majority or renew its lease before it steps down."
                     + " 0s means half of failover-after, or a third for a lease.");
     private static final Option<Long> RENEW_EVERY = optional(
-            "renew-every",
-            "Time between renewals of the lease. 0s means a third of failover-after. As in Patroni, this time and"
-                    + " then renew-timeout are reduced if renew-every + 2 × renew-timeout exceeds failover-after.");
+                    "renew-every",
+                    "Time between renewals of the lease. 0s means a third of failover-after. As in Patroni, this time and"
+                            + " then renew-timeout are reduced if renew-every + 2 × renew-timeout exceeds failover-after.")
+            .ignoredWith("failover", Deciders.VOTE, Deciders.MONITORS);
     private static final Option<Boolean> RESUME = Option.flag(
-            "resume",
-            true,
-            "Whether a primary that restarts while its lease is valid keeps its role, with the data that its disk"
-                    + " holds. With monitors it always does, and with a vote it never does.");
+                    "resume",
+                    true,
+                    "Whether a primary that restarts while its lease is valid keeps its role, with the data that its disk"
+                            + " holds. With monitors it always does, and with a vote it never does.")
+            .ignoredWith("failover", Deciders.VOTE, Deciders.MONITORS);
     private static final Option<Long> MONITORS = Option.count(
-            "monitors",
-            3,
-            1,
-            99,
-            "Number of monitors. They run on the machines of the first servers and fail with them. If there are"
-                    + " fewer servers, the rest are nodes named monitor-1, monitor-2 and so on.");
+                    "monitors",
+                    3,
+                    1,
+                    99,
+                    "Number of monitors. They run on the machines of the first servers and fail with them. If there are"
+                            + " fewer servers, the rest are nodes named monitor-1, monitor-2 and so on.")
+            .ignoredWith("failover", Deciders.VOTE, Deciders.LEASE);
     private static final Option<Long> QUORUM = Option.count(
-            "quorum",
-            0,
-            0,
-            99,
-            "Number of monitors that must agree that the primary is down. 0 means a majority. A failover also needs"
-                    + " the votes of a majority.");
+                    "quorum",
+                    0,
+                    0,
+                    99,
+                    "Number of monitors that must agree that the primary is down. 0 means a majority. A failover also needs"
+                            + " the votes of a majority.")
+            .ignoredWith("failover", Deciders.VOTE, Deciders.LEASE);
     private static final Option<DurationRange> SWITCH_AFTER = Option.delay(
                     "switch-after",
                     "0s",
@@ -244,20 +249,9 @@ public final class PrimaryCopy implements SystemProvider, SystemHooks {
 
     @Override
     public @Nullable String doubt(Options options) {
-        String kind = options.get(FAILOVER);
-        if (kind.equals(Deciders.MONITORS) && options.get(QUORUM) > options.get(MONITORS)) {
-            return "quorum exceeds the number of monitors, so there is never a failover";
-        }
-        List<Option<?>> unused = switch (kind) {
-            case Deciders.MONITORS -> List.of(RENEW_EVERY, RESUME);
-            case Deciders.LEASE -> List.of(MONITORS, QUORUM);
-            default -> List.of(MONITORS, QUORUM, RENEW_EVERY, RESUME, PROMOTION_LAG);
-        };
-        return unused.stream()
-                .filter(option -> !options.get(option).equals(option.initialValue()))
-                .map(option -> option.name() + " has no effect with failover: " + kind)
-                .findFirst()
-                .orElse(null);
+        return options.get(FAILOVER).equals(Deciders.MONITORS) && options.get(QUORUM) > options.get(MONITORS)
+                ? "quorum exceeds the number of monitors, so there is never a failover"
+                : null;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.orrery.scenarios.SystemSpec.Node;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.fault.MembershipFault;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.PartitionSides;
 import dev.orrery.sim.fault.PlannedFault;
@@ -107,6 +108,11 @@ public final class NodeRemoval {
                 .map(Node::zone)
                 .filter(Objects::nonNull)
                 .forEach(inhabited::add);
+        for (PlannedFault planned : scenario.faults().faults()) {
+            if (planned.fault().action() instanceof MembershipFault.AddNode added && added.zone() != null) {
+                inhabited.add(added.zone());
+            }
+        }
         NetworkConfig network = scenario.network();
         NetworkConfig near = new NetworkConfig(
                 network.latency(),
@@ -163,8 +169,7 @@ public final class NodeRemoval {
             if (groups.isEmpty() || PartitionSides.of(groups).contains(List.of())) {
                 return Optional.empty();
             }
-            fault = new Partition(
-                    partition.shape(), partition.target(), partition.direction(), partition.block(), groups);
+            fault = partition.withGroups(groups);
         }
         return Optional.of(new PlannedFault(fault, planned.timing(), planned.length()));
     }

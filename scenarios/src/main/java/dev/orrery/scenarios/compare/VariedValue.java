@@ -81,11 +81,8 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
         if (key.startsWith(SYSTEM_OPTIONS)) {
             return scenario.system().options().texts().getOrDefault(key.substring(SYSTEM_OPTIONS.length()), "");
         }
-        if (key.equals("system.servers") || key.equals("system.servers.count")) {
+        if (key.matches("system\\.(servers|nodes)(\\.count)?")) {
             return Integer.toString(scenario.system().serverCount());
-        }
-        if (key.equals("system.nodes") || key.equals("system.nodes.count")) {
-            return Integer.toString(scenario.system().nodes().size());
         }
         YamlNode node = YamlReader.parse(ScenarioWriter.write(scenario)).at(key.split("\\.", -1));
         return node instanceof YamlNode.Scalar scalar ? scalar.text() : "";

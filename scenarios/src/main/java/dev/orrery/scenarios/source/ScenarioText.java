@@ -3,7 +3,6 @@ package dev.orrery.scenarios.source;
 import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.ReleaseDefaults;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StudySpec;
@@ -22,6 +21,7 @@ import dev.orrery.scenarios.language.form.Flow;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
+import dev.orrery.scenarios.migration.Migration;
 import dev.orrery.scenarios.run.Subject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -122,7 +122,7 @@ public final class ScenarioText {
                                     + ", so programs that depend on this path run differently"));
             text = ProjectDirectory.set(stored, Flow.text(project.toString()));
         }
-        return ReleaseDefaults.mark(text, version).getBytes(StandardCharsets.UTF_8);
+        return Migration.mark(text, version).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Parses a scenario or a study, as {@link #parse} does. Reports the warnings to the user. */

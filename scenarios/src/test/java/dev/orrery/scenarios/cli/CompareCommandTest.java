@@ -61,13 +61,12 @@ final class CompareCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'[a, b, c]', 3, false", "'[a, b]', 0, true"})
-    void guessedDistanceGivesNoBestVariant(String zones, int exitCode, boolean hasBest) {
+    @CsvSource({"'', 3, false", "', cost: 1ms', 0, true"})
+    void guessedTimeGivesNoBestVariant(String cost, int exitCode, boolean hasBest) {
         Outcome outcome = compare(
-                "--base=system.nodes={count: 3, zones: " + zones + "}",
                 "--base=duration=1s",
-                "--base=network.distances=[{between: [a, b], latency: 2ms}]",
-                "--set=network.distances.0.latency=9ms",
+                "--base=faults=[{slow: {target: n1, factor: 2" + cost + "}, at: 500ms, for: 100ms}]",
+                "--set=network.latency=9ms",
                 "--json");
 
         assertEquals(exitCode, outcome.exitCode(), outcome::toString);
@@ -114,7 +113,7 @@ final class CompareCommandTest {
     void keptPromiseDecidesOverOneOperationMoreOrLess() throws IOException {
         file = write("paused-worker.yaml", """
                 name: paused-worker
-                system: {name: central-lock, nodes: 2, options: {lease: 5s, mutant: L01, fencing: false}}
+                system: {name: central-lock, servers: 1, options: {lease: 5s, mutant: L01, fencing: false}}
                 duration: 2m
                 workload: {name: critical-section, clients: 3, think: 500ms, timeout: 1m, options: {length: 1s, patience: 1m}}
                 faults:

@@ -112,7 +112,7 @@ final class DataFilesTest {
     }
 
     @Test
-    void missingAndUnusedDistancesAreWarningsOfValidateAndRun() throws IOException {
+    void missingAndContradictoryDistancesAreErrorsOfValidateAndRun() throws IOException {
         String text = CLUSTER + """
                 workload: {name: register}
                 network:
@@ -124,9 +124,9 @@ final class DataFilesTest {
 
         for (Outcome outcome : List.of(orrery("validate", write("s.yaml", text)), run(text))) {
             String printed = outcome.out() + outcome.err();
-            assertEquals(0, outcome.exitCode());
-            assertTrue(printed.contains("warning[W012]: no distance between a and c"), printed);
-            assertTrue(printed.contains("warning[W013]: this distance never applies"), printed);
+            assertEquals(2, outcome.exitCode());
+            assertTrue(printed.contains("error[S056]: no distance between a and c"), printed);
+            assertTrue(printed.contains("error[S040]: this distance never applies"), printed);
         }
     }
 

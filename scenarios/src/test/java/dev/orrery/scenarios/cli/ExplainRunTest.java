@@ -56,7 +56,7 @@ final class ExplainRunTest {
         Path file = folder.resolve("late-write.yaml");
         Files.writeString(file, """
                 name: late-write
-                system: {name: raft-lease-lock, nodes: 4, options: {lease: 3s, mutant: L01}}
+                system: {name: raft-lease-lock, servers: 3, options: {lease: 3s, mutant: L01}}
                 duration: 40s
                 workload:
                   name: critical-section

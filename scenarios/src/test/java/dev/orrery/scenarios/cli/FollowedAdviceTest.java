@@ -174,14 +174,6 @@ final class FollowedAdviceTest {
     private static List<Advice> ofLocks() {
         return List.of(
                 advice(
-                        "set it to false to test clients",
-                        LOCK + "faults: [{pause: holder, when: {event: lock-acquired, after: 50ms}, for: 5s}]",
-                        "system.options.checks-lease=false"),
-                advice(
-                        "set it to false to test stores",
-                        LOCK + "faults: [{kill: n1, at: 2s, for: 1s}]",
-                        "system.options.delayed-restart=false"),
-                advice(
                         "use 'arrival: pairs', 'think' or more load",
                         "system: central-lock\nduration: 10s\nworkload: {name: critical-section, clients: 2, rate: 1/s}",
                         "workload.arrival=pairs",

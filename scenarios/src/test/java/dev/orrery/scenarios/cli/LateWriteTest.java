@@ -15,7 +15,7 @@ final class LateWriteTest {
     /** Cuts the client c1 off from the lock server, but not from the resource. */
     private static final String SCENARIO = """
             name: late-write
-            system: {name: central-lock, nodes: 2, options: {lease: 3s, mutant: L01, fencing: false}}
+            system: {name: central-lock, servers: 1, options: {lease: 3s, mutant: L01, fencing: false}}
             duration: 60s
             workload: {name: critical-section, clients: 2, think: 100ms, options: {length: 1s..9s, patience: 60s}}
             faults:

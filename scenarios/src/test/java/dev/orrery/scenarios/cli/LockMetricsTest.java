@@ -45,7 +45,7 @@ final class LockMetricsTest {
     @Test
     void runThatStopsAtTheViolationReportsTwoLeaders() throws IOException {
         String summary = runText("""
-                system: {name: redlock, nodes: 6, options: {ttl: 10s, renewal-interval: 3s}}
+                system: {name: redlock, servers: 5, options: {ttl: 10s, renewal-interval: 3s}}
                 duration: 40s
                 faults: [{clock-jump: {nodes: [n1, n2, n3, n4, n5], by: 20s}, at: 10s}]
                 """);

@@ -83,7 +83,7 @@ final class MissedThresholdsTest {
     void sizeOfALockRunCountsAPermanentKillAndNoKeys() throws IOException {
         String out = shrink("""
                 name: lock
-                system: {name: raft-lock, nodes: 3}
+                system: {name: raft-lock, servers: 2}
                 duration: 20s
                 warm-up: 1s
                 workload: {name: critical-section, clients: 3}

@@ -60,7 +60,7 @@ final class RunHistoriesTest {
     @Test
     void semaphoreWithTwoPermits() throws Exception {
         assertSameVerdicts("""
-                system: {name: central-lock, nodes: 2}
+                system: {name: central-lock, servers: 1}
                 workload: {name: critical-section, options: {permits: 2, guards: nothing}}
                 """);
     }
@@ -68,7 +68,7 @@ final class RunHistoriesTest {
     @Test
     void bankUnderALock() throws Exception {
         assertSameVerdicts("""
-                system: {name: raft-lock, nodes: 3}
+                system: {name: raft-lock, servers: 2}
                 workload: {name: critical-section, options: {guards: bank}}
                 """);
     }

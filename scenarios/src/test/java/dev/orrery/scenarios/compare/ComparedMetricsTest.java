@@ -45,7 +45,7 @@ final class ComparedMetricsTest {
 
     @Test
     void everyMetricHasTheValueOfItsThreshold() {
-        String lock = "system: {name: central-lock, nodes: 2, options: {lease: 1s}}, workload: ";
+        String lock = "system: {name: central-lock, servers: 1, options: {lease: 1s}}, workload: ";
         Set<MetricKind> missing = EnumSet.copyOf(MetricKind.LIMITED);
         missing.add(MetricKind.EVENT);
         for (String keys : List.of(
@@ -93,7 +93,7 @@ final class ComparedMetricsTest {
     @Test
     void deposedLeadersFailedRequestsDoNotOutweighAFasterTakeover() {
         String keys =
-                "system: {name: central-lock, options: {lease: %s}}, workload: {name: leader-election, options: {length: 100ms}},"
+                "system: {name: central-lock, options: {lease: %s, checks-lease: true}}, workload: {name: leader-election, options: {length: 100ms}},"
                         + " faults: [{pause: holder, at: 600ms, for: 600ms}, {kill: holder, at: 1500ms}]";
         VariantResult shorter = compare(keys.formatted("2s"), keys.formatted("300ms"), "12");
 

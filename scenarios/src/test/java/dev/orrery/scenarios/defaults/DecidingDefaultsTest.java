@@ -36,15 +36,14 @@ final class DecidingDefaultsTest {
     }
 
     @Test
-    void leaseCheckIsNamedIfItStoppedAHolder() {
-        assertEquals(List.of("system.options.checks-lease"), warnings(run(PAUSED_HOLDER)));
+    void pausedHolderWritesLateUnlessItChecksItsLease() {
+        assertEquals(Verdict.FAIL, run(PAUSED_HOLDER).result().outcome().verdict());
         assertEquals(
-                Verdict.FAIL,
-                run(PAUSED_HOLDER, "system.options.checks-lease=false")
+                Verdict.PASS,
+                run(PAUSED_HOLDER, "system.options.checks-lease=true")
                         .result()
                         .outcome()
                         .verdict());
-        assertEquals(List.of(), warnings(run(PAUSED_HOLDER, "faults.0.for=500ms")));
     }
 
     @Test

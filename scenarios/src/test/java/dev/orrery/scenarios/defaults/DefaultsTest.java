@@ -121,19 +121,21 @@ final class DefaultsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "raft-lock | {name: critical-section, keys: 1000} | W017",
+                "raft-lock | {name: critical-section, keys: 1000} | S043",
                 "raft-kv | {name: register, keys: 1000} | ''",
-                "raft-kv | {name: watchers, mix: {write: 1}} | W017",
-                "raft-kv | {name: script, rate: 5/s} | W007",
-                "{name: raft-kv, options: {lease: 50ms}} | register | W017",
+                "raft-kv | {name: watchers, mix: {write: 1}} | S043",
+                "raft-kv | {name: script, rate: 5/s} | S043",
+                "{name: raft-kv, options: {lease: 50ms}} | register | S043",
                 "{name: raft-kv, options: {snapshot-keep: 5, snapshot-after: 9}} | register | ''",
                 "{like: etcd-3.5, options: {async-storage: true}} | register | ''",
                 "raft-lock | {name: critical-section, options: {permits: 2}} | W007",
-                "{name: raft-lock, nodes: 3} | critical-section | W016",
-                "{name: raft-lock, nodes: 4} | critical-section | ''",
-                "{name: lamport-lock, nodes: 3} | critical-section | ''"
+                "{name: redlock, options: {prolong: true, renewal-interval: 1s}} | critical-section | S043",
+                "{name: primary-copy, options: {monitors: 5}} | register | S043",
+                "{name: raft-kv, resource: db} | register | S043",
+                "{name: raft-lock, nodes: 3, resource: n2} | critical-section | S029",
+                "{name: raft-lock, nodes: 3} | critical-section | ''"
             })
-    void warnsOnlyOfSettingsThatMislead(String system, String workload, String codes) {
+    void reportsOnlySettingsThatMislead(String system, String workload, String codes) {
         assertEquals(
                 codes,
                 read("system: " + system + "\nworkload: " + workload).problems().stream()

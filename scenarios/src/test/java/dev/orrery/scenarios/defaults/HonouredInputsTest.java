@@ -4,6 +4,8 @@ import static dev.orrery.scenarios.defaults.OfferedLoadTest.run;
 import static dev.orrery.scenarios.defaults.OfferedLoadTest.warnings;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.scenarios.language.Problem;
+import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import java.util.List;
@@ -32,7 +34,7 @@ final class HonouredInputsTest {
     @Test
     void latencyLimitNeedsEveryDistance() {
         String limit = "thresholds.op-latency.p99=< 50ms";
-        assertEquals(Verdict.INCONCLUSIVE, verdict(REGIONS, limit));
+        assertEquals(List.of(ProblemCode.MISSING_DISTANCE), errors(REGIONS, limit));
         assertEquals(Verdict.FAIL, verdict(REGIONS, limit, ASIA));
     }
 
@@ -43,17 +45,11 @@ final class HonouredInputsTest {
         assertEquals(List.of(), warnings(run));
     }
 
-    @ParameterizedTest
-    @CsvSource({"200ms, INCONCLUSIVE", "40ms, PASS"})
-    void limitNeedsOneDistanceForBothDirections(String back, Verdict verdict) {
-        String second = "network.distances.3={between: [eu, us], latency: " + back + "}";
-        assertEquals(verdict, verdict(REGIONS, "thresholds.op-latency.p99=< 900ms", ASIA, second));
-        assertEquals(Verdict.PASS, verdict(REGIONS, ASIA, second));
-    }
-
     @Test
-    void safetyChecksNeedNoDistance() {
-        assertEquals(Verdict.PASS, verdict(REGIONS));
+    void bothDirectionsNeedTheSameDistance() {
+        String back = "network.distances.3={between: [eu, us], latency: %s}";
+        assertEquals(List.of(ProblemCode.GIVEN_TWICE), errors(REGIONS, ASIA, back.formatted("200ms")));
+        assertEquals(Verdict.PASS, verdict(REGIONS, ASIA, back.formatted("40ms")));
     }
 
     @ParameterizedTest
@@ -109,6 +105,12 @@ final class HonouredInputsTest {
                 workload: {name: register, rate: 20/s}
                 faults: [{partition: {shape: groups, groups: %s}, at: 1s, for: 1s}]
                 """.formatted(groups)));
+    }
+
+    private static List<ProblemCode> errors(String scenario, String... values) {
+        return DefaultsTest.read(scenario, values).errors().stream()
+                .map(Problem::code)
+                .toList();
     }
 
     private static Verdict verdict(String scenario, String... values) {

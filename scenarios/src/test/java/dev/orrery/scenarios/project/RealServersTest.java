@@ -89,7 +89,7 @@ final class RealServersTest {
     void lockOnEtcdExcludesUnderALeaderCrash() throws Exception {
         Files.writeString(directory.resolve("lock.yaml"), """
                 name: lock
-                system: {name: real-etcd-lock, nodes: 4, options: {ttl: 3s, renewal-interval: 1s}}
+                system: {name: real-etcd-lock, servers: 3, options: {ttl: 3s, renewal-interval: 1s}}
                 seed: 1
                 duration: 15s
                 workload: {name: critical-section, clients: 3, timeout: 5s, think: 100ms, options: {length: 1500ms}}

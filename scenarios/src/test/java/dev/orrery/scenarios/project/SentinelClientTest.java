@@ -88,7 +88,8 @@ final class SentinelClientTest {
         String scenario = """
                 system:
                   name: real-redis-lock
-                  nodes: [r1, s1, store]
+                  servers: [r1, s1]
+                  resource: store
                   options: {topology: sentinel, sentinels: 1, config: "replica-read-only no\\nreplicaof PRIMARY"}
                 duration: 3s
                 workload: {name: critical-section, clients: 1, think: 1s, options: {length: 100ms}}

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metrics of leader elections with seed 1, against times calculated from the settings. */
 final class LeaderElectionTest {
-    private static final String CENTRAL = "central-lock, nodes: 2, options: {lease: 3s}";
+    private static final String CENTRAL = "central-lock, servers: 1, options: {lease: 3s}";
     private static final String KILL = "faults: [{kill: {target: {role: holder}}, at: 5500ms}]\n";
 
     private static RunResult elect(String system, String more) {
@@ -105,7 +105,7 @@ final class LeaderElectionTest {
     private static RunResult withoutTheStore(boolean checksLease, String length) {
         return run("""
                 name: disconnected
-                system: {name: redlock, nodes: 2, options: {ttl: 30s, renewal-interval: 10s, checks-lease: %s}}
+                system: {name: redlock, servers: 1, options: {ttl: 30s, renewal-interval: 10s, checks-lease: %s}}
                 duration: 90s
                 workload: {name: leader-election, clients: 2}
                 faults: [{partition: {groups: [[c2, n2], [c1, n1, n2]]}, at: 15s, for: %s}]
@@ -302,7 +302,7 @@ final class LeaderElectionTest {
     @Test
     void fencingSavesTheUpdatesOfTwoLeaders() {
         RunResult result = run(bundled("redisson-watchdog")
-                .replace("checks-lease: false}", "checks-lease: false, fencing: true}")
+                .replace("renewal-interval: 10s}", "renewal-interval: 10s, fencing: true}")
                 .replace(
                         "expect: mutual-exclusion-at-resource",
                         "thresholds: {several-holders: [\"< 15.6s\", \"> 15.1s\"]}"));
@@ -313,7 +313,7 @@ final class LeaderElectionTest {
     void outageOfACriticalSectionStartsWhenItsHolderIsKilled() {
         List<Outage> outages = run("""
                 name: standby-waits
-                system: {name: raft-lock, nodes: 4, options: {lease: 15s, lock-delay: 15s, poll: 1s}}
+                system: {name: raft-lock, servers: 3, options: {lease: 15s, lock-delay: 15s, poll: 1s}}
                 duration: 2m
                 workload: {name: critical-section, clients: 2, think: 1s, timeout: 10m, options: {length: 5m, patience: 10m}}
                 faults: [{kill: {target: {role: holder}}, at: 30s}]
@@ -331,7 +331,7 @@ final class LeaderElectionTest {
     void zonesDoNotShowTheWaitOfAStandby(String workload, boolean showsWaits) {
         Table zones = new ImpactReport(run("""
                 name: zones
-                system: {name: central-lock, nodes: {count: 2, zones: [east, west]}}
+                system: {name: central-lock, servers: [{name: n1, zone: east}], resource: {name: n2, zone: west}}
                 workload: {name: %s, zones: {east: 1, west: 1}}
                 duration: 5s
                 """.formatted(workload)), 1).periods(false);

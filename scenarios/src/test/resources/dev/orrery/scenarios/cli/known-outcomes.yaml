@@ -42,13 +42,13 @@ faults: [{kill: {target: {nodes: [n3]}, restart-after: 5s}, at: 5s}]
 #not .*unavailable.*
 ---
 # Kleppmann, "How to do distributed locking": a holder that pauses beyond its lease still believes that it holds the lock.
-system: {name: central-lock, nodes: 2, options: {lease: 3s, fencing: false}}
+system: {name: central-lock, servers: 1, options: {lease: 3s, fencing: false}}
 workload: {name: leader-election, clients: 2}
 faults: [{pause: {target: {role: holder}}, at: 5s, for: 6s}]
 #has   election .* takeover 2s, several-holders 4s, .*
 ---
 # The Redlock specification: the lock works while a majority of the stores is up.
-system: {name: redlock, nodes: 6}
+system: {name: redlock, servers: 5}
 workload: {name: critical-section, clients: 2, think: 100ms}
 faults: [{kill: {target: {nodes: [n1, n2]}}, at: 5s}]
 #has   \S+ mutual-exclusion .*

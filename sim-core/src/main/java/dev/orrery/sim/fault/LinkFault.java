@@ -33,7 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A fault of links, each of which ends independently of others that overlap it. By default it hits all links between servers. */
+/** A fault of links, each of which ends independently of others that overlap it. By default it hits all links of the protocol. */
 public sealed interface LinkFault extends FaultAction {
 
     /** The faults of the network that a nemesis generates. */

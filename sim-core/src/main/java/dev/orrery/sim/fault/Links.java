@@ -15,8 +15,8 @@ import java.util.function.UnaryOperator;
  */
 public record Links(Direction direction, Peers peers) {
 
-    /** The links to and from other servers. The default. */
-    public static final Links ALL = new Links(Direction.BOTH, Peers.SERVERS);
+    /** The links to and from the other nodes of the protocol. The default. */
+    public static final Links ALL = new Links(Direction.BOTH, Peers.PROTOCOL);
 
     /** The direction of messages, seen from a fault's target. */
     public enum Direction {
@@ -30,12 +30,23 @@ public record Links(Direction direction, Peers peers) {
 
     /** The nodes at the other end of the links. */
     public enum Peers {
-        /** Servers. This is the default, so client links are unaffected unless the target is a client. */
+        /** Servers, and the clients that take part in the protocol, such as a lock's clients. This is the default. */
+        PROTOCOL,
+        /** Servers. Client links are unaffected unless the target is a client. */
         SERVERS,
         /** Clients. */
         CLIENTS,
         /** Both servers and clients. */
-        ALL
+        ALL;
+
+        boolean includes(NodeId node, Roster roster) {
+            return switch (this) {
+                case PROTOCOL -> roster.isAmongServers(node) || roster.participants.contains(node);
+                case SERVERS -> roster.isAmongServers(node);
+                case CLIENTS -> !roster.isAmongServers(node);
+                case ALL -> true;
+            };
+        }
     }
 
     /**
@@ -48,14 +59,10 @@ public record Links(Direction direction, Peers peers) {
         return Behaviour.lasting(kind, nodes -> sentence.apply(where + nodes), fault -> {
             BitSet members = PartitionGroups.indices(fault.nodes);
             return fault.impose(condition, (from, to) -> {
-                boolean in = members.get(to.index()) && isPeer(from, fault.context.roster);
-                boolean out = members.get(from.index()) && isPeer(to, fault.context.roster);
+                boolean in = members.get(to.index()) && peers.includes(from, fault.context.roster);
+                boolean out = members.get(from.index()) && peers.includes(to, fault.context.roster);
                 return (in && direction != Direction.FROM) || (out && direction != Direction.TO);
             });
         });
-    }
-
-    private boolean isPeer(NodeId node, Roster roster) {
-        return peers == Peers.ALL || roster.isAmongServers(node) == (peers == Peers.SERVERS);
     }
 }

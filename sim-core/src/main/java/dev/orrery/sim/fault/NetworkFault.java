@@ -5,6 +5,7 @@ import static dev.orrery.sim.fault.Parameters.require;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.fault.Draws.Choice;
 import dev.orrery.sim.fault.Links.Direction;
+import dev.orrery.sim.fault.Links.Peers;
 import dev.orrery.sim.fault.Resolution.Resolved;
 import dev.orrery.sim.network.Block;
 import dev.orrery.sim.network.LinkCondition;
@@ -24,7 +25,7 @@ public sealed interface NetworkFault extends Fault {
 
     /**
      * A network partition, which blocks some links. A message in flight is lost if its link is blocked when it arrives. A client's links
-     * are blocked only if the client is specified by name, or if it is in a zone and the shape is {@code zone}.
+     * are blocked only if it takes part in the protocol, if it is specified by name, or if it is in a zone and the shape is {@code zone}.
      *
      * @param shape the links to block; by default {@code isolate}
      * @param target nodes around which the shape is built. {@code isolate}: the nodes to isolate, each from all others; by default one
@@ -35,9 +36,12 @@ public sealed interface NetworkFault extends Fault {
      *     or {@code both}; always {@code both} for {@code majorities-ring}
      * @param block treatment of the messages; by default {@code drop}
      * @param groups for the shape {@code groups} only: nodes that stay connected. A node may be in several groups. Servers that are not in
-     *     any group form an additional group, and clients that are not in any group keep all their links
+     *     any group form an additional group
+     * @param peers {@code protocol} if the clients that take part in the protocol stay with the remaining servers, or else with the largest
+     *     group; {@code servers} if they keep all their links, like other clients that are not in any group
      */
-    record Partition(Shape shape, Target target, Direction direction, Block block, List<List<String>> groups)
+    record Partition(
+            Shape shape, Target target, Direction direction, Block block, List<List<String>> groups, Peers peers)
             implements NetworkFault, FaultAction {
 
         /** The topology of a partition. */
@@ -80,6 +84,14 @@ public sealed interface NetworkFault extends Fault {
             require(
                     shape != Shape.MAJORITIES_RING || direction == Direction.BOTH,
                     "the direction of a majorities-ring must be 'both', because it has no isolated side");
+            require(
+                    peers == Peers.PROTOCOL || peers == Peers.SERVERS,
+                    "the peers of a partition must be 'protocol' or 'servers'");
+        }
+
+        /** Creates a partition of all nodes that take part in the protocol. */
+        public Partition(Shape shape, Target target, Direction direction, Block block, List<List<String>> groups) {
+            this(shape, target, direction, block, groups, Peers.PROTOCOL);
         }
 
         /** Creates a partition that drops messages in both directions. */
@@ -94,7 +106,17 @@ public sealed interface NetworkFault extends Fault {
 
         @Override
         public Partition aimedAt(Target other) {
-            return new Partition(shape, other, direction, block, groups);
+            return new Partition(shape, other, direction, block, groups, peers);
+        }
+
+        /** Returns the same partition with other groups. */
+        public Partition withGroups(List<List<String>> other) {
+            return new Partition(shape, target, direction, block, other, peers);
+        }
+
+        /** Returns the same partition for other peers. */
+        public Partition withPeers(Peers other) {
+            return new Partition(shape, target, direction, block, groups, other);
         }
 
         @Override
@@ -120,11 +142,22 @@ public sealed interface NetworkFault extends Fault {
             if (connected.isEmpty()) {
                 return null;
             }
+            // A partition between two sides leaves all other links intact.
+            boolean sparesClients = !PartitionSides.of(groups).isEmpty()
+                    && !roster.participatingClients().isEmpty();
+            return (sparesClients ? withPeers(Peers.SERVERS) : this).resolve(chosen, connected, hasClients, roster);
+        }
+
+        private Resolved resolve(List<NodeId> chosen, List<List<NodeId>> named, boolean hasClients, Roster roster) {
+            List<NodeId> clients = peers == Peers.PROTOCOL ? roster.participatingClients() : List.of();
+            List<List<NodeId>> connected =
+                    shape == Shape.ISOLATE ? named : PartitionShapes.withClients(named, clients, roster);
             List<List<NodeId>> sides = new ArrayList<>(
                     shape == Shape.ISOLATE || roster.testers.isEmpty()
                             ? connected
                             : PartitionShapes.withServices(connected, roster));
-            List<NodeId> rest = Stream.concat(roster.servers().stream(), roster.testers.stream())
+            List<NodeId> rest = Stream.of(roster.servers(), roster.testers, clients)
+                    .flatMap(List::stream)
                     .filter(node -> !roster.hasFinished(node))
                     .filter(node -> sides.stream().noneMatch(group -> group.contains(node)))
                     .toList();
@@ -134,7 +167,7 @@ public sealed interface NetworkFault extends Fault {
             if (sides.size() == 1 && !sides.get(0).containsAll(roster.connectedTesters)) {
                 // The test is all that the servers can be cut off from.
                 List<List<NodeId>> both = List.of(sides.get(0), List.copyOf(roster.connectedTesters));
-                return new Resolved(withGroups(both), sides.get(0), both, both);
+                return new Resolved(between(both), sides.get(0), both, both);
             }
             if (shape == Shape.ISOLATE) {
                 return new Resolved(aimedAt(Target.of(chosen)), chosen, connected, sides);
@@ -142,14 +175,14 @@ public sealed interface NetworkFault extends Fault {
                 // The fault keeps its shape, since clients in other zones are on the other side.
                 return new Resolved(this, chosen, connected, sides);
             }
-            return new Resolved(withGroups(connected), connected.get(0), connected, sides);
+            return new Resolved(between(connected), connected.get(0), connected, sides);
         }
 
-        private Partition withGroups(List<List<NodeId>> connected) {
+        private Partition between(List<List<NodeId>> connected) {
             List<List<String>> names = connected.stream()
                     .map(group -> group.stream().map(NodeId::name).toList())
                     .toList();
-            return new Partition(Shape.GROUPS, Target.all(), direction, block, names);
+            return new Partition(Shape.GROUPS, Target.all(), direction, block, names, peers);
         }
 
         /** Returns the nodes of the given groups that exist. */
@@ -177,7 +210,7 @@ public sealed interface NetworkFault extends Fault {
                                 : PartitionShapes.withServices(fault.groups, fault.context.roster),
                         fault.nodes,
                         direction,
-                        node -> (fault.context.roster.isAmongServers(node)
+                        node -> (peers.includes(node, fault.context.roster)
                                         && !fault.context.roster.connectedTesters.contains(node))
                                 || (shape == Shape.ZONE && fault.simulation.zone(node) != null));
                 return fault.impose(new LinkCondition.Cut(block), cut);

@@ -52,7 +52,7 @@ final class Participants {
         } else if (fault instanceof Partition partition && !(roster.participants.isEmpty() && aimed.isEmpty())) {
             fault = withSides(partition, sides(partition, aimed, roster.participants, key), partition.block());
         } else if (fault.action() instanceof LinkFault link
-                && link.links().peers() == Links.Peers.SERVERS
+                && link.links().peers() == Links.Peers.PROTOCOL
                 && !roster.participants.stream().allMatch(roster::isAmongServers)) {
             List<NodeId> servers = aimed.isEmpty()
                     ? new Resolution(context, fault, null, key).choose(fault.target(), members::contains)

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /**
  * The links cut by a partition: those between two nodes that share no group, at least one of which is in a group. Servers in no group
- * form one more, together with the clients that are in a zone if a zone is cut off. Other clients in no group keep all their links.
+ * form one more, together with the clients that take part in the protocol, and the clients in any zone if a zone is cut off. Other clients in no group keep all their links.
  */
 final class PartitionLinks implements LinkSet {
     private final PartitionGroups groups;

@@ -42,15 +42,33 @@ final class PartitionShapes {
         if (roster.fallibleServices().isEmpty() || !named.containsAll(roster.servers())) {
             return groups;
         }
+        List<NodeId> services = new ArrayList<>(roster.fallibleServices());
+        services.removeAll(named);
+        services.removeAll(roster.connectedTesters);
+        return withLargest(groups, services);
+    }
+
+    /**
+     * Adds the clients that are in no group to the last of the largest groups, if the groups divide all servers. The resource that they
+     * need goes with them. Otherwise they stay with the remaining servers.
+     */
+    static List<List<NodeId>> withClients(List<List<NodeId>> groups, List<NodeId> clients, Roster roster) {
+        List<NodeId> named = groups.stream().flatMap(List::stream).toList();
+        if (groups.size() < 2 || named.containsAll(clients) || !named.containsAll(roster.members())) {
+            return groups;
+        }
+        List<NodeId> others = with(roster.resources(), clients);
+        others.removeAll(named);
+        return withLargest(groups, others);
+    }
+
+    private static List<List<NodeId>> withLargest(List<List<NodeId>> groups, List<NodeId> others) {
         int largest = 0;
         for (int i = 0; i < groups.size(); i++) {
             largest = groups.get(i).size() >= groups.get(largest).size() ? i : largest;
         }
-        List<NodeId> services = new ArrayList<>(roster.fallibleServices());
-        services.removeAll(named);
-        services.removeAll(roster.connectedTesters);
         List<List<NodeId>> all = new ArrayList<>(groups);
-        all.set(largest, with(groups.get(largest), services));
+        all.set(largest, with(groups.get(largest), others));
         return all;
     }
 

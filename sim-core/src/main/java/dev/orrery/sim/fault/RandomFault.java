@@ -93,7 +93,7 @@ record RandomFault(String name, Profile profile, Generator generator) {
     }
 
     static Links anyLinks(RandomStream random) {
-        return new Links(anyDirection(random), random.pick(List.of(Peers.SERVERS, Peers.SERVERS, Peers.ALL)));
+        return new Links(anyDirection(random), random.pick(List.of(Peers.PROTOCOL, Peers.PROTOCOL, Peers.ALL)));
     }
 
     static Probability percent(RandomStream random, int least, int most) {

@@ -94,6 +94,11 @@ final class Roster {
         return isServer(node) || fallibleServices.contains(node);
     }
 
+    /** Returns the clients that take part in the protocol. */
+    List<NodeId> participatingClients() {
+        return participants.stream().filter(node -> !isAmongServers(node)).toList();
+    }
+
     /** Returns the servers, in the order in which they were added. */
     List<NodeId> servers() {
         return all.stream()

@@ -33,7 +33,7 @@ public interface Cluster {
 
     /**
      * Returns whether a node that is no server takes part in the protocol, as a lock's
-     * clients and a proxy do. A nemesis includes such nodes in its partitions and link faults. By default only the servers take part.
+     * clients and a proxy do. Partitions and link faults include such nodes. By default only the servers take part.
      */
     @API(status = API.Status.EXPERIMENTAL, since = "0.5.0")
     default boolean takesPart(NodeId node) {

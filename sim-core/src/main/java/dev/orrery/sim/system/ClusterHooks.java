@@ -12,9 +12,7 @@ import dev.orrery.sim.exhibit.Ring;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The internal extensions of a {@link Cluster}, with which the bundled systems support drivers, describe their membership, and provide data for reports. */
@@ -33,14 +31,6 @@ public interface ClusterHooks {
      */
     default @Nullable Client client(Host host, Driver driver) {
         return null;
-    }
-
-    /**
-     * Returns the options whose defaults have intervened to keep the run safe, each with a clause that says how. Called after a run
-     * without a violation. By default there are none.
-     */
-    default Map<String, String> safeguards() {
-        return Collections.emptyMap();
     }
 
     /** Returns the only server that a client talks to, so that a violation can report it. The default, null, means any server. */

@@ -108,7 +108,7 @@ public interface SystemHooks {
         return false;
     }
 
-    /** Returns the number of nodes in a scenario that specifies none, including the {@linkplain #hasResource resource}. The default is 5. */
+    /** Returns the number of servers in a scenario that specifies none, without the {@linkplain #hasResource resource}. The default is 5. */
     default int defaultNodes(Options options) {
         return 5;
     }

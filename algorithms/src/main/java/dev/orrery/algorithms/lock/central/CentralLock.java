@@ -32,7 +32,7 @@ public final class CentralLock extends LockProvider {
 
     @Override
     public int defaultNodes(Options options) {
-        return 2;
+        return 1;
     }
 
     @Override
@@ -53,10 +53,7 @@ public final class CentralLock extends LockProvider {
 
     @Override
     protected @Nullable String ownObjection(int locking, Options options) {
-        return locking == 1
-                ? null
-                : "central-lock needs 2 nodes, a server and the protected resource, not " + (locking + 1)
-                        + ": write 'servers: 1'";
+        return locking == 1 ? null : "central-lock has one server, not " + locking + ": write 'servers: 1'";
     }
 
     @Override

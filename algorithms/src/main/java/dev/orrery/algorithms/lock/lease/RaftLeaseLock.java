@@ -35,8 +35,7 @@ public final class RaftLeaseLock extends ReplicatedLock {
     public String description() {
         return "A lock like the one in etcd's client library: each client puts a key under its lease, and the oldest"
                 + " key holds the lock. Each acquisition takes two commits. Waiting clients poll, and check their"
-                + " own key before they enter. etcd's holders do not check their lease before each step. To model"
-                + " that, set checks-lease: false.";
+                + " own key before they enter.";
     }
 
     @Override

@@ -16,10 +16,7 @@ import dev.orrery.sim.system.Option.AnyValue;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.DurationRange;
 import dev.orrery.sim.time.Durations;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The system {@code redlock}. */
@@ -47,7 +44,8 @@ public final class Redlock extends LockProvider {
             .varied(AnyDuration.SAFE);
     private static final Option<Boolean> PROLONG = Option.flag(
                     "prolong", false, "Whether a holder extends the lock when half of its time has passed.")
-            .variedInRange(AnyValue.LIVE);
+            .variedInRange(AnyValue.LIVE)
+            .ignoredIf("renewal-interval", interval -> Durations.parse(interval) > 0);
     private static final Option<Long> RENEWAL_INTERVAL = Option.parsed(
                     "renewal-interval",
                     "0s",
@@ -62,9 +60,9 @@ public final class Redlock extends LockProvider {
             .variedInRange(AnyValue.LIVE);
     private static final Option<Boolean> DELAYED_RESTART = Option.flag(
                     "delayed-restart",
-                    true,
+                    false,
                     "Whether a store without durable keys stays unavailable for one ttl after a crash, as the Redlock specification advises."
-                            + " Redis does not do this by itself: use false if your servers restart immediately."
+                            + " Redis does not do this by itself: use true only if you delay the restart yourself."
                             + " A store with a wiped disk starts as a new one, without this delay.")
             .ignoredWith("durable", "true");
     private static final String MONOTONIC = "monotonic";
@@ -110,13 +108,6 @@ public final class Redlock extends LockProvider {
     @Override
     protected boolean needsMajority(int servers, Options options) {
         return grantsByMajority(options) || options.get(QUORUM) == majority(servers);
-    }
-
-    @Override
-    public @Nullable String doubt(Options options) {
-        return options.isChosen(PROLONG) && options.get(RENEWAL_INTERVAL) > 0
-                ? "'prolong' has no effect with a 'renewal-interval': remove one of them"
-                : null;
     }
 
     /** Mutual exclusion depends on stores that keep each key for its whole ttl. */
@@ -168,23 +159,10 @@ public final class Redlock extends LockProvider {
         boolean durable = options.get(DURABLE);
         long restartDelay = options.get(DELAYED_RESTART) ? config.ttl() : 0;
         boolean monotonic = options.get(EXPIRY_CLOCK).equals(MONOTONIC);
-        List<Store> started = new ArrayList<>();
         return new LockAlgorithm() {
             @Override
             public Process server(Host host) {
-                Store store = new Store(host, durable, restartDelay, monotonic, rules);
-                started.add(store);
-                return store;
-            }
-
-            @Override
-            public Map<String, String> safeguards() {
-                return options.isChosen(DELAYED_RESTART) || started.stream().noneMatch(store -> store.wasDelayed)
-                        ? Collections.emptyMap()
-                        : Collections.singletonMap(
-                                DELAYED_RESTART.name(),
-                                "'delayed-restart: true' kept a restarted store unavailable for one ttl, which Redis does not do:"
-                                        + " set it to false to test stores that serve immediately");
+                return new Store(host, durable, restartDelay, monotonic, rules);
             }
 
             @Override

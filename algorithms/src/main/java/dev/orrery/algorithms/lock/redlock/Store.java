@@ -45,9 +45,6 @@ final class Store implements Process, Inspectable {
     private @Nullable WriteAheadLog log;
     private boolean serving;
 
-    /** Whether it stayed unavailable after its restart. */
-    boolean wasDelayed;
-
     private String value = "";
     private long expiresAt;
     /** By client, the time at which it had set the key that it deleted last, in nanoseconds by its own clock. */
@@ -75,7 +72,6 @@ final class Store implements Process, Inspectable {
         } else {
             StableNumber.countBoot(host, boot -> {
                 long delay = boot == 1 ? 0 : rules.restartDelay(restartDelay);
-                wasDelayed = delay > 0;
                 host.after("restart-delay", delay, this::serve);
             });
         }

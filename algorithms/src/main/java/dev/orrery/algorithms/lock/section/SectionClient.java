@@ -60,7 +60,6 @@ public final class SectionClient implements Client, Holder {
     private boolean isWaiting;
     private boolean releasesOnStop;
     private @Nullable Section section;
-    private Runnable stopped = () -> {};
 
     /** One use of the resource, from the first request to the last answer. */
     private final class Section {
@@ -108,7 +107,6 @@ public final class SectionClient implements Client, Holder {
                 return;
             }
             if (!isOverdue && !rules.shouldContinue(lock.isHeld())) {
-                stopped.run();
                 end(LOST, null);
                 return;
             }
@@ -193,11 +191,6 @@ public final class SectionClient implements Client, Holder {
         host.role("idle");
     }
 
-    /** Sets the action that runs when this client abandons its work, because it has checked its lease and found it expired. */
-    public void whenStopped(Runnable action) {
-        stopped = action;
-    }
-
     /** Sets whether this client releases the lock when it is stopped cleanly. */
     public void releaseOnStop(boolean releases) {
         releasesOnStop = releases;
@@ -256,8 +249,8 @@ public final class SectionClient implements Client, Holder {
     }
 
     private void use(Task task, Invocation invocation, long timeoutNanos, Completion completion) {
-        if (!rules.shouldContinue(lock.isHeld())) {
-            stopped.run();
+        // Even a client that does not check its lease knows that it never got the lock.
+        if (entries == 0 || !rules.shouldContinue(lock.isHeld())) {
             completion.fail("the lock is not held");
             return;
         }
@@ -342,7 +335,6 @@ public final class SectionClient implements Client, Holder {
         }
         host.role("idle");
         if (open != null) {
-            stopped.run();
             open.end(LOST, null);
         }
     }

@@ -4,7 +4,7 @@
  * <h2>Defaults</h2>
  *
  * <ul>
- *   <li><b>{@code servers}.</b> 4, which makes five nodes. {@code central-lock} has 1.
+ *   <li><b>{@code servers}.</b> 4, besides the protected resource. {@code central-lock} has 1.
  *   <li><b>{@code rate} of {@code critical-section}.</b> 10/s, or less if the work would otherwise hold the lock for over a quarter of the
  *       time. Clients then arrive in {@code pairs}, so that they contend, and {@code timeout} is at least twice the {@code length}.
  *   <li><b>{@code patience} of {@code deadlock-free}.</b> Twice the lease or TTL, plus delays such as {@code lock-delay} and the

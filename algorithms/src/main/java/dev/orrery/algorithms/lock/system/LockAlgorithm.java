@@ -6,9 +6,7 @@ import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.Binary;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 
 /** A factory for the servers and the client handles of one lock in one run. */
 public interface LockAlgorithm {
@@ -31,10 +29,5 @@ public interface LockAlgorithm {
     /** Returns the groups of servers that each need a majority. The default is empty, which means that all servers form one group. */
     default List<List<NodeId>> electorates() {
         return List.of();
-    }
-
-    /** Returns its own {@linkplain dev.orrery.sim.system.ClusterHooks#safeguards safeguards}. By default there are none. */
-    default Map<String, String> safeguards() {
-        return Collections.emptyMap();
     }
 }

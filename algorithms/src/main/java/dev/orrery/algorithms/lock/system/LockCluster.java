@@ -4,7 +4,6 @@ import dev.orrery.algorithms.lock.LockRules;
 import dev.orrery.algorithms.lock.resource.Resource;
 import dev.orrery.algorithms.lock.section.SectionClient;
 import dev.orrery.sim.Observer;
-import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.driver.Driver;
 import dev.orrery.sim.exhibit.LockTerm;
@@ -17,9 +16,7 @@ import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.NodeConditions;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -39,7 +36,6 @@ final class LockCluster implements Cluster, ClusterHooks {
     private final TermRecorder terms;
     private final LeaseTimes lease;
     private final NodeConditions conditions = new NodeConditions(this::lackOfQuorum);
-    private int stoppedHolders;
 
     /** @param lease the times for which a failed holder blocks the lock, for explanations */
     LockCluster(
@@ -84,25 +80,12 @@ final class LockCluster implements Cluster, ClusterHooks {
         SectionClient client =
                 new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, holderRules);
         client.releaseOnStop(releasesOnStop);
-        client.whenStopped(() -> stoppedHolders++);
         return client;
     }
 
     @Override
     public boolean takesPart(NodeId node) {
         return true;
-    }
-
-    @Override
-    public Map<String, String> safeguards() {
-        Map<String, String> all = new TreeMap<>(algorithm.safeguards());
-        if (stoppedHolders > 0 && !fencing) {
-            all.put(
-                    "checks-lease",
-                    "'checks-lease: true' stopped " + Counted.of(stoppedHolders, "holder")
-                            + " whose lease had expired: set it to false to test clients that write anyway");
-        }
-        return all;
     }
 
     @Override

@@ -61,7 +61,7 @@ final class CentralLockTest {
 
     @Test
     void restartedServerWaitsUntilEarlierLeasesHaveExpired() {
-        LockRun run = run(4, "lease", "1s")
+        LockRun run = run(4, "lease", "1s", "checks-lease", "true")
                 .clients(3, 5 * MS, 5 * SECOND, "length", "3s")
                 .until(500 * MS);
         NodeId holder = run.holder();

@@ -100,7 +100,8 @@ final class PeerLocksTest {
 
     /** All clients wait for the holder's peer, which has acknowledged all their requests. */
     private static LockRun runWithDeadPeerOfHolder(PeerLock lock, String lease, String length) {
-        LockRun run = new LockRun(lock, 1, LockRun.calm(MS), 4, "lease", lease, "leave-out-after", "2s")
+        LockRun run = new LockRun(
+                        lock, 1, LockRun.calm(MS), 4, "lease", lease, "leave-out-after", "2s", "checks-lease", "true")
                 .clients(3, MS, 60 * SECOND, "length", length);
         NodeId holder = run.holder();
         run.until(900 * MS);

@@ -119,10 +119,12 @@ final class RedlockTest {
 
     @Test
     void longCriticalSectionLosesTheLockUnlessItIsExtended() {
-        LockRun lost =
-                run(6, 3, "ttl", "200ms").clients(1, MS, SECOND, "length", "1s").until(5 * SECOND);
+        LockRun lost = run(6, 3, "ttl", "200ms", "checks-lease", "true")
+                .clients(1, MS, SECOND, "length", "1s")
+                .until(5 * SECOND);
         assertEquals(0, lost.sections());
-        LockRun kept = run(6, 3, "ttl", "200ms", "prolong", "true").clients(1, MS, 5 * SECOND, "length", "1s");
+        LockRun kept = run(6, 3, "ttl", "200ms", "prolong", "true", "checks-lease", "true")
+                .clients(1, MS, 5 * SECOND, "length", "1s");
         kept.until(5 * SECOND);
         assertTrue(kept.sections() >= 4, "sections: " + kept.sections());
     }

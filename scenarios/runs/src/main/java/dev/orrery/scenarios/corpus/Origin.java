@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.corpus;
 
 import dev.orrery.reports.document.Codec;
-import dev.orrery.scenarios.ReleaseDefaults;
+import dev.orrery.scenarios.migration.Migration;
 import dev.orrery.scenarios.shrink.FailureRate;
 import dev.orrery.sim.random.Mix;
 import dev.orrery.sim.random.Seed;
@@ -41,7 +41,7 @@ record Origin(
         boolean isEditedToo = heading.group(3) != null && !heading.group(3).equals(hash(text));
         Matcher rate = RATE.matcher(savedCase);
         return Optional.of(new Origin(
-                text + ReleaseDefaults.in(savedCase).comment(),
+                text + Migration.marksOf(savedCase),
                 Seed.parse(heading.group(1)),
                 isEditedToo || heading.group(2).equals(hash(savedCase)),
                 rate.find()

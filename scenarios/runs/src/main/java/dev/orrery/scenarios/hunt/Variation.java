@@ -106,7 +106,7 @@ public final class Variation {
         return base;
     }
 
-    /** Resets the drawn options that other options switch off. They would count as tested, and cause warnings in the saved plan. */
+    /** Resets the drawn options that other options switch off. They would count as tested. */
     private static Scenario withoutIgnoredOptions(Scenario drawn, Scenario written) {
         Scenario scenario = drawn;
         for (OptionOwner owner : OptionOwner.values()) {

@@ -57,7 +57,7 @@ final class ScenarioMigration {
     }
 
     /** Adds a key that is missing. A value that is no mapping is the short form of the main key. */
-    private static YamlNode withDefault(YamlNode node, String mainKey, String key, String value) {
+    static YamlNode withDefault(YamlNode node, String mainKey, String key, String value) {
         if (node.at(key) != null) {
             return node;
         }
@@ -70,7 +70,7 @@ final class ScenarioMigration {
     }
 
     /** Changes the value at a path, if there is one. */
-    private static YamlNode changed(YamlNode node, String path, UnaryOperator<YamlNode> change) {
+    static YamlNode changed(YamlNode node, String path, UnaryOperator<YamlNode> change) {
         if (!(node instanceof Mapping mapping)) {
             return node;
         }

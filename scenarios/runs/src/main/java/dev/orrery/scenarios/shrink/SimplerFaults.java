@@ -108,10 +108,7 @@ final class SimplerFaults {
                     groups.add(i, group);
                 }
             }
-            acceptFirst(
-                    List.of(ScenarioEdits.replacing(
-                            planned, new Partition(cut.shape(), cut.target(), cut.direction(), cut.block(), groups))),
-                    accepts);
+            acceptFirst(List.of(ScenarioEdits.replacing(planned, cut.withGroups(groups))), accepts);
         }
     }
 

@@ -33,7 +33,7 @@ final class SimilarRunsTest {
     private static String saved(String killed) {
         Subject subject = subject("""
         name: ends-in-outage
-        system: {name: redlock, servers: 3, options: {mutant: L05}}
+        system: {name: redlock, servers: 3, options: {delayed-restart: true, mutant: L05}}
         duration: 4s
         workload: {name: critical-section, clients: 3, think: 20ms, options: {length: 200ms}}
         faults: [{kill: {target: KILLED}, at: 1s}]

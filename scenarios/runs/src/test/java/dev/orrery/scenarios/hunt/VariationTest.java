@@ -204,7 +204,8 @@ final class VariationTest {
     @Test
     void onlyALostServerStaysOutsideTheHeal() {
         Set<Set<String>> lost = new HashSet<>();
-        for (Scenario variation : variations("raft-lock, nodes: 4", "workload: {name: critical-section}" + HEAL, 60)) {
+        for (Scenario variation :
+                variations("raft-lock, servers: 3", "workload: {name: critical-section}" + HEAL, 60)) {
             Set<String> killed = faults(variation)
                     .map(PlannedFault::fault)
                     .filter(fault -> fault.isPermanent() && fault.kind().equals("kill"))
@@ -320,7 +321,7 @@ final class VariationTest {
 
     @Test
     void leasesMeetNoDriftOfClocks() {
-        assertFalse(kinds(variations("central-lock, nodes: 2", "workload: {name: critical-section}", 300))
+        assertFalse(kinds(variations("central-lock, servers: 1", "workload: {name: critical-section}", 300))
                 .contains("clock-drift"));
         assertTrue(kinds(variations("multi-paxos-kv", "workload: {name: register}", 300))
                 .contains("clock-drift"));
@@ -451,12 +452,7 @@ final class VariationTest {
     void noDrawnOptionIsIgnored() {
         for (long seed = 0; seed < 30; seed++) {
             String text = ScenarioWriter.write(Variation.of(BASE, new Seed(seed)));
-            assertEquals(
-                    List.of(),
-                    ScenarioReader.read("plan.yaml", text).warnings().stream()
-                            .filter(warning -> warning.code() == ProblemCode.IGNORED_KEY)
-                            .toList(),
-                    "seed " + seed);
+            assertEquals(List.of(), ScenarioReader.read("plan.yaml", text).errors(), "seed " + seed);
         }
     }
 }

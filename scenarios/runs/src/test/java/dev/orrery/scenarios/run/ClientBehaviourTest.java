@@ -121,20 +121,6 @@ final class ClientBehaviourTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"ttl: 1s | true", "ttl: 1s, delayed-restart: true | false", "ttl: 1s, durable: true | false"})
-    void delayedRestartIsNamedIfItIsADefault(String options, boolean isNamed) {
-        assertEquals(
-                isNamed,
-                warns(
-                        "system.options.delayed-restart",
-                        run(
-                                "system: {name: redlock, options: {" + options + "}}\n"
-                                        + "workload: {name: critical-section, rate: 2/s}\nfaults: [{kill: n1, at: 2s, for: 1s}]\nthresholds: {unavailable: '< 1ms'}")));
-    }
-
-    @ParameterizedTest
     @CsvSource({"50ms, true", "1ms, false", "900ms, false"})
     void startupIsNamedIfItAloneMissesALimit(String limit, boolean isNamed) {
         assertEquals(

@@ -211,7 +211,7 @@ class DueRequestsTest {
 
     @Test
     void criticalSectionIsOneRequest() {
-        RequestCounts counts = run("central-lock, nodes: 2", "critical-section, rate: 10/s", DEAD, "")
+        RequestCounts counts = run("central-lock, servers: 1", "critical-section, rate: 10/s", DEAD, "")
                 .result()
                 .requests()
                 .counts();
@@ -293,7 +293,7 @@ class DueRequestsTest {
     @CsvSource({"10ms, 9, 1/s", "2s, 0, 0/s"})
     void criticalSectionCountsOnceAndOnlyIfAllItsStepsSucceed(String length, long ok, String throughput) {
         RunResult result = run(
-                        "redlock, servers: 3, options: {ttl: 1s}",
+                        "redlock, servers: 3, options: {ttl: 1s, checks-lease: true}",
                         "critical-section, rate: 1/s, timeout: 10s, options: {length: " + length + "}",
                         "",
                         "throughput: '>= 1/s'")
@@ -441,7 +441,7 @@ class DueRequestsTest {
         assertEquals(
                 List.of(expected),
                 verdicts(run(
-                                "redlock, servers: 3, options: {ttl: " + ttl + "}",
+                                "redlock, servers: 3, options: {checks-lease: true, ttl: " + ttl + "}",
                                 "critical-section, think: 0s, timeout: 10s, options: {length: 3s}",
                                 "",
                                 "unavailable: '< 2s'")

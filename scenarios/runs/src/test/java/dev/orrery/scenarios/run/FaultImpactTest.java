@@ -51,7 +51,7 @@ final class FaultImpactTest {
     @ValueSource(ints = {1, 3, 5, 15})
     void deadResourceIsOneOutageInTheTableAndForALimit(int seconds) throws IOException {
         FinishedRun run = run("""
-                system: {name: redlock, options: {ttl: 2s}}
+                system: {name: redlock, options: {ttl: 2s, checks-lease: true}}
                 duration: 25s
                 workload: {name: critical-section, clients: 3, options: {length: 100ms}}
                 faults: [{kill: resource, at: 2s, for: %ds}]

@@ -28,7 +28,7 @@ final class FaultWarningTest {
                             + "workload: {name: register, clients: 1, rate: 100/s, mix: {read: 1, write: 1}}",
             // The client does not start an operation before the run ends.
             "idle",
-                    "system: {name: central-lock, nodes: 2}\nworkload: {name: critical-section, clients: 1, think: 1h}");
+                    "system: {name: central-lock, servers: 1}\nworkload: {name: critical-section, clients: 1, think: 1h}");
 
     private static final String WITHOUT_EFFECT = """
             idle  | {partition: {target: N2}, at: 1s, for: 1s}              | no message was sent over its links

@@ -77,7 +77,7 @@ class HiddenViolationsTest {
     void deadlockFreeExcusesALostQuorumAndNeedsACompletedSection(String ttl, String down, Verdict expected) {
         assertEquals(expected, check("deadlock-free", """
                 duration: 25s
-                system: {name: redlock, servers: 5, options: {ttl: %s}}
+                system: {name: redlock, servers: 5, options: {ttl: %s, checks-lease: true, delayed-restart: true}}
                 workload: {name: critical-section, clients: 3, options: {length: 1s}}
                 faults: [{kill: majority, at: 5s, for: %s}]
                 """.formatted(ttl, down)).verdict());

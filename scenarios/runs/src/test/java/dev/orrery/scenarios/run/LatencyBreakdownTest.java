@@ -212,7 +212,7 @@ final class LatencyBreakdownTest {
         // c1 has the lock at 2,002 ms and works for 500 ms. Its release arrives at 2,503 ms, and c2's request at
         // 2,001.5 ms.
         RunResult result = planned(
-                "{name: central-lock, nodes: 2}",
+                "{name: central-lock, servers: 1}",
                 "name: critical-section, options: {length: 500ms, guards: nothing}",
                 0,
                 "{client: c1, f: acquire, at: 2s}, {client: c2, f: acquire, at: 2000500us}",
@@ -223,7 +223,7 @@ final class LatencyBreakdownTest {
     @Test
     void pollingForATakenLockIsWaitingForTheLock() {
         RunResult result = planned(
-                "{name: raft-lock, nodes: 4}",
+                "{name: raft-lock, servers: 3}",
                 "name: critical-section, options: {length: 500ms, guards: nothing}",
                 0,
                 "{client: c1, f: acquire, at: 2s}, {client: c2, f: acquire, at: 2000500us}",

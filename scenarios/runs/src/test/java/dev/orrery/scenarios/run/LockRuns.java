@@ -32,14 +32,14 @@ final class LockRuns {
     /** Returns each lock with its options and a number of nodes that it accepts. */
     static List<String> systems() {
         return List.of(
-                "central-lock, nodes: 2, options: {lease: 3s}",
-                "lamport-lock, nodes: 4, options: {lease: 3s}",
-                "ricart-agrawala-lock, nodes: 4, options: {lease: 3s}",
-                "maekawa-lock, nodes: 4, options: {lease: 3s}",
-                "suzuki-kasami-lock, nodes: 4, options: {lease: 3s}",
-                "raft-lock, nodes: 4, options: {lease: 3s, poll: 100ms}",
-                "raft-lease-lock, nodes: 4, options: {lease: 3s, poll: 100ms}",
-                "redlock, nodes: 4, options: {ttl: 3s, renewal-interval: 1s}");
+                "central-lock, servers: 1, options: {lease: 3s}",
+                "lamport-lock, servers: 3, options: {lease: 3s}",
+                "ricart-agrawala-lock, servers: 3, options: {lease: 3s}",
+                "maekawa-lock, servers: 3, options: {lease: 3s}",
+                "suzuki-kasami-lock, servers: 3, options: {lease: 3s}",
+                "raft-lock, servers: 3, options: {lease: 3s, poll: 100ms}",
+                "raft-lease-lock, servers: 3, options: {lease: 3s, poll: 100ms}",
+                "redlock, servers: 3, options: {ttl: 3s, renewal-interval: 1s}");
     }
 
     static Subject subject(String text) {

@@ -191,7 +191,7 @@ class NoticeableOutagesTest {
     void workInACriticalSectionIsNotAnOutage() throws IOException {
         assertEquals(List.of(), outagesOf("""
             name: long-work
-            system: {name: central-lock, nodes: 2}
+            system: {name: central-lock, servers: 1}
             duration: 20s
             workload: {name: critical-section, clients: 2, think: 100ms, options: {length: 2s}}
             """));
@@ -207,7 +207,7 @@ class NoticeableOutagesTest {
     private static String reasonOfALock(String fault) throws IOException {
         List<Outage> outages = outagesOf("""
             name: lock
-            system: {name: central-lock, nodes: 2, options: {lease: 5s}}
+            system: {name: central-lock, servers: 1, options: {lease: 5s}}
             duration: 20s
             workload: {name: critical-section, clients: 3, think: 20ms, timeout: 6s}
             faults: [{%s}]

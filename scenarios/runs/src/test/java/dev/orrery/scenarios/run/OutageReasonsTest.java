@@ -49,8 +49,8 @@ final class OutageReasonsTest {
     private static List<Outage> outages(String system) {
         List<Outage> outages = new ArrayList<>();
         for (String workload : WORKLOADS) {
-            // The central lock has one server and the protected resource, and the file system needs six servers.
-            int nodes = system.equals("central-lock") ? 2 : 6;
+            // The central lock has one server, and the file system needs six servers.
+            int nodes = system.equals("central-lock") ? 1 : 6;
             String text = SCENARIO.formatted(system, nodes, workload);
             Scenario scenario = ScenarioReader.read(system, text).scenario();
             for (long seed = 1; seed <= 2 && scenario != null; seed++) {
@@ -66,7 +66,7 @@ final class OutageReasonsTest {
     @CsvSource({"3s, 2", "3s, 1", "4s, 2", "5s, 3"})
     void rollingRestartOfALockNamesEachServerThatItWaitedFor(String ttl, int secondsApart) {
         RunResult result = FaultCostTest.run("""
-                system: {name: redlock, servers: 3, options: {ttl: %s}}
+                system: {name: redlock, servers: 3, options: {ttl: %s, delayed-restart: true}}
                 duration: 20s
                 workload: {name: critical-section, clients: 3, options: {length: 100ms}}
                 faults: [{stop: n1, at: 2s, for: 1s}, {stop: n2, at: %ds, for: 1s}, {stop: n3, at: %ds, for: 1s}]

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The runs of scheduled jobs with seed 1. */
 final class ScheduledJobTest {
-    private static final String CENTRAL = "central-lock, nodes: 2, options: {lease: 3s}";
+    private static final String CENTRAL = "central-lock, servers: 1, options: {lease: 3s}";
     private static final String SKEW = "clock: {skew: 1s}\n";
 
     /** Runs four periods, which are due from 10s to 40s. */
@@ -94,7 +94,7 @@ final class ScheduledJobTest {
     @Test
     void crashedHolderMakesOthersSkipUntilItsLeaseEnds() {
         // The key that was set at 10s lives until 35s.
-        RunResult result = schedule("redlock, nodes: 2, options: {ttl: 25s}", 2, "length: 2s", """
+        RunResult result = schedule("redlock, servers: 1, options: {ttl: 25s}", 2, "length: 2s", """
                 faults: [{kill: {target: {role: holder}}, at: 11s}]
                 thresholds: {missed-periods: ["<= 3", "<= 2"]}
                 """);
@@ -139,7 +139,7 @@ final class ScheduledJobTest {
 
     @Test
     void storeThatIsDownCausesMissedPeriodsInsteadOfOutages() {
-        RunResult result = schedule("redlock, nodes: 2, options: {ttl: 3s, durable: true}", 2, "length: 1s", """
+        RunResult result = schedule("redlock, servers: 1, options: {ttl: 3s, durable: true}", 2, "length: 1s", """
                 faults: [{kill: {node: n1}, at: 15s, for: 17s}]
                 thresholds: {unavailable: "< 1s"}
                 """);

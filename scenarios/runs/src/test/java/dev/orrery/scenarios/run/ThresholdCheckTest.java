@@ -151,7 +151,7 @@ final class ThresholdCheckTest {
     void holderThatDoesNotLookAtItsLeaseIsMeasured() {
         String paused = """
                 name: paused
-                system: {name: raft-lock, nodes: 4, options: {lease: 1s, checks-lease: %s}}
+                system: {name: raft-lock, servers: 3, options: {lease: 1s, checks-lease: %s}}
                 duration: 10s
                 workload: {name: critical-section, clients: 2, options: {length: 2s}, timeout: 5s}
                 faults: [{partition: {target: {reporter: true}}, when: {event: lock-acquired}, for: 4s}]

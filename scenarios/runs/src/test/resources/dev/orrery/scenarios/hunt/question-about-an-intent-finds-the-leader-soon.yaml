@@ -4,7 +4,7 @@ system: {name: raft-txn, options: {time: oracle, commit: parallel, groups: 2, gr
 duration: 3s
 network: {latency: {distribution: exponential, mean: 1ms}, loss: 1%, duplicate: 2%}
 clock: {skew: 5ms}
-workload: {name: bank, clients: 8, rate: 200/s, timeout: 500ms, keys: {count: 12}}
+workload: {name: bank, clients: 8, rate: 200/s, timeout: 500ms}
 faults:
   - reorder: {percent: 10%, by: 50ms..500ms, peers: all}
     every: 300ms..600ms

@@ -4,7 +4,7 @@ seed: 0x26
 duration: 4.2s
 network: {latency: 200us..800us}
 clock: {skew: 100ms}
-workload: {name: list-append, clients: 10, rate: 300/s, timeout: 900ms, keys: {count: 1}, mix: {txn: 3}}
+workload: {name: list-append, clients: 10, rate: 300/s, timeout: 900ms, keys: {count: 1}}
 faults:
   - kill: {target: {role: leader}, restart-after: 20ms}
     every: 500ms

@@ -1,5 +1,5 @@
 name: starved-and-paused
-system: {name: redlock, nodes: 3}
+system: {name: redlock, servers: 2}
 seed: 0x1
 duration: 10s
 workload: {name: critical-section, clients: 3, timeout: 60s, options: {most-bypasses: 50}}

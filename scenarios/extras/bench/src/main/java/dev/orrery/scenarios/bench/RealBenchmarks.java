@@ -43,7 +43,8 @@ final class RealBenchmarks {
             name: failover
             system:
               name: real-redis-lock
-              nodes: [r1, r2, r3, s1, s2, s3, store]
+              servers: [r1, r2, r3, s1, s2, s3]
+              resource: store
               options: {topology: sentinel, ttl: 5s, sentinel-config: sentinel down-after-milliseconds main 2000}
             duration: 20s
             workload: {name: critical-section, clients: 2, timeout: 5s, think: 100ms}

@@ -38,6 +38,10 @@ import java.util.function.Function;
 final class LinkFaultKeys {
 
     private static final Choice<Peers> PEERS = new Choice<Peers>("peers")
+            .word(
+                    "protocol",
+                    Peers.PROTOCOL,
+                    "Servers, and clients that take part in the protocol, such as a lock's clients.")
             .word("servers", Peers.SERVERS, "Servers only. Clients are not affected unless the target is a client.")
             .word("clients", Peers.CLIENTS, "Clients only.")
             .word("all", Peers.ALL, "Servers and clients.");
@@ -266,7 +270,7 @@ final class LinkFaultKeys {
                         PEERS,
                         (LinkFault fault) -> fault.links().peers(),
                         "The nodes at the other end of the links.")
-                .defaultValue("servers")
+                .defaultValue("protocol")
                 .examples("servers", "clients");
         return form.key(target)
                 .key(direction)

@@ -281,16 +281,11 @@ final class LoadKeys {
         }
     }
 
-    /** Returns the rate to write. An ignored default is omitted, because it would cause a warning. */
+    /** Returns the rate to write; null if the workload has no effective rate. */
     private static @Nullable Rate rate(WorkloadSpec workload) {
-        Rate rate = isPlain(workload.load())
-                ? ((Load.Open) workload.load()).stages().get(0).rate()
+        return isPlain(workload.load()) && !WorkloadKeys.ignores(workload.provider(), "rate")
+                ? ((Load.Open) workload.load()).stages().getFirst().rate()
                 : null;
-        return WorkloadKeys.ignores(workload.provider(), "rate")
-                        && defaultRate(workload.hooks().exclusiveNanos(workload.options()))
-                                .equals(rate)
-                ? null
-                : rate;
     }
 
     /** Returns the value of {@code dispatch} to write; null if it is the default or has no effect. */

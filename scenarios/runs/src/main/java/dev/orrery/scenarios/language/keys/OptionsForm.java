@@ -52,12 +52,12 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
             }
         }
         if (good) {
-            warnOfIgnored(table.get(), Options.of(table.get(), texts), mapping, scope);
+            rejectIgnored(table.get(), Options.of(table.get(), texts), mapping, scope);
         }
         return good ? texts : null;
     }
 
-    private static void warnOfIgnored(List<Option<?>> table, Options options, YamlNode.Mapping mapping, Scope scope) {
+    private static void rejectIgnored(List<Option<?>> table, Options options, YamlNode.Mapping mapping, Scope scope) {
         for (YamlNode.Entry entry : mapping.entries()) {
             YamlNode.Scalar key = entry.key();
             // The key and the value of a profile's option both have the position of the profile's name.
@@ -68,7 +68,7 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
                     .findFirst()
                     .flatMap(option -> option.ignoredBecauseOf(options))
                     .ifPresent(setting -> scope.problem(
-                            ProblemCode.IGNORED_KEY,
+                            ProblemCode.NEEDS_ANOTHER_KEY,
                             key,
                             "'" + key.text() + "' has no effect with '" + setting + "': change that option, or remove '"
                                     + key.text() + "'"));

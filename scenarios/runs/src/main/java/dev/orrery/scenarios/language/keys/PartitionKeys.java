@@ -12,6 +12,7 @@ import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.Links.Direction;
+import dev.orrery.sim.fault.Links.Peers;
 import dev.orrery.sim.fault.NetworkFault.Partition;
 import dev.orrery.sim.fault.PartitionSides;
 import dev.orrery.sim.fault.PlannedFault;
@@ -51,7 +52,7 @@ final class PartitionKeys {
                     Partition.Shape.ZONE,
                     "The target's zone, including its clients, is partitioned from the other zones. Its clients"
                             + " reach only its servers, and clients in other zones cannot reach those servers."
-                            + " Clients without a zone reach all servers.");
+                            + " Clients without a zone reach all servers, unless they take part in the protocol.");
 
     /** The directions in which a link is affected. */
     static final Choice<Direction> DIRECTIONS = new Choice<Direction>("direction")
@@ -79,10 +80,11 @@ final class PartitionKeys {
     private static final Key<Fault, Partition.Shape> SHAPE = parameter(
                     "shape",
                     SHAPES,
-                    Partition::shape,
+                    (Partition partition) ->
+                            partition.shape() == usualShape(partition.target()) ? null : partition.shape(),
                     "The shape of the partition, which determines the links to" + " block.")
-            .defaultValue("isolate")
-            .defaultDescription("groups if 'groups' or 'between' is given, otherwise isolate")
+            .defaultDescription(
+                    "groups if 'groups' or 'between' is given, zone if the target is a whole zone, otherwise isolate")
             .examples("halves", "bridge");
 
     private static final Key<Fault, Target> TARGET = parameter(
@@ -119,7 +121,7 @@ final class PartitionKeys {
                             partition.groups().isEmpty() || sides(partition) != null ? null : partition.groups(),
                     "Sets of nodes that can reach each other. Implies the shape groups. A node can be in several"
                             + " groups. Servers that are not listed form one more group, and clients that are not"
-                            + " listed can reach all nodes.")
+                            + " listed can reach all nodes, unless they take part in the protocol.")
             .defaultDescription("no groups")
             .examples("[[n1, n2]]", "[[n1], [n2, n3]]")
             .exampleSiblings("shape: groups");
@@ -138,12 +140,32 @@ final class PartitionKeys {
             .examples("[n1, n2]", "[leader, servers]")
             .exampleSiblings("shape: groups");
 
+    private static final Key<Fault, Peers> PEERS = parameter(
+                    "peers",
+                    new Choice<Peers>("partition-peers")
+                            .word(
+                                    "protocol",
+                                    Peers.PROTOCOL,
+                                    "Servers, and clients that take part in the protocol, such as a lock's clients. These"
+                                            + " clients stay with the remaining servers, or else with the largest group.")
+                            .word(
+                                    "servers",
+                                    Peers.SERVERS,
+                                    "Servers only. Clients that the fault does not specify keep their links."),
+                    (Partition partition) -> sides(partition) == null ? partition.peers() : null,
+                    "The nodes that the partition divides.")
+            .defaultValue("protocol")
+            .examples("protocol", "servers")
+            .exampleSiblings("target: {nodes: [n1]}")
+            .exampleFrame("system: {name: central-lock}\nworkload: {name: critical-section, clients: 2}\n"
+                    + "faults: [{partition: {…}, at: 1s, for: 1s}]");
+
     /** The key {@code partition}. */
     static final Key<PlannedFault, Fault> KIND = new FaultForm(
                     "partition",
                     "Partitions the network. A message in flight is blocked if its link is partitioned when it"
-                            + " arrives. A client is affected only if the fault specifies that client, or if the"
-                            + " shape is zone and the client is in a zone.")
+                            + " arrives. A client is affected only if it takes part in the protocol, as a lock's clients do,"
+                            + " if the fault specifies it, or if the shape is zone and the client is in a zone.")
             .examples("{target: {nodes: [n1]}}", "{target: {nodes: [n2]}}", "{shape: halves}")
             .key(SHAPE)
             .key(TARGET)
@@ -151,6 +173,7 @@ final class PartitionKeys {
             .key(BLOCK)
             .key(GROUPS)
             .key(BETWEEN)
+            .key(PEERS)
             .rule(PartitionKeys::checkBetween)
             .rule(PartitionKeys::checkShape)
             .rule(PartitionKeys::checkSides)
@@ -158,14 +181,23 @@ final class PartitionKeys {
                 List<List<String>> groups =
                         values.has(BETWEEN) ? PartitionSides.toGroups(values.get(BETWEEN)) : values.find(GROUPS);
                 return new Partition(
-                        groups != null ? Partition.Shape.GROUPS : values.get(SHAPE),
+                        groups != null
+                                ? Partition.Shape.GROUPS
+                                : values.has(SHAPE) ? values.get(SHAPE) : usualShape(values.get(TARGET)),
                         values.get(TARGET),
                         values.get(DIRECTION),
                         values.get(BLOCK),
-                        groups == null ? List.of() : groups);
+                        groups == null ? List.of() : groups,
+                        values.get(PEERS));
             });
 
     private PartitionKeys() {}
+
+    private static Partition.Shape usualShape(Target target) {
+        return target.zone() != null && target.mode() == Target.Mode.ALL
+                ? Partition.Shape.ZONE
+                : Partition.Shape.ISOLATE;
+    }
 
     /** Returns whether a shape does not depend on a target. */
     private static boolean ignoresTarget(Partition.Shape shape) {
@@ -184,11 +216,13 @@ final class PartitionKeys {
         }
         List<String> roles =
                 scope.known(Facts.SYSTEM).map(system -> system.roles()).orElse(List.of());
-        if (values.has(GROUPS) || (values.has(SHAPE) && values.find(SHAPE) != Partition.Shape.GROUPS)) {
+        if (values.has(GROUPS)
+                || values.has(PEERS)
+                || (values.has(SHAPE) && values.find(SHAPE) != Partition.Shape.GROUPS)) {
             scope.problem(
                     ProblemCode.NEEDS_ANOTHER_KEY,
                     values.keyAt(BETWEEN),
-                    "'between' selects the links by itself: remove 'shape' and 'groups'");
+                    "'between' selects the links by itself: remove 'shape', 'groups' and 'peers'");
         } else if (sides.size() > 2
                 || sides.get(0).stream().anyMatch(word -> sides.get(1).contains(word) && !roles.contains(word))) {
             scope.problem(
@@ -226,17 +260,6 @@ final class PartitionKeys {
                     ProblemCode.MISSING_KEY,
                     values.at(TARGET),
                     "the shape zone requires a target that specifies the zone to isolate");
-        }
-        if (shape == Partition.Shape.ISOLATE
-                && target != null
-                && target.zone() != null
-                && scope.known(Facts.CLIENT_ZONES).isPresent()) {
-            scope.problem(
-                    ProblemCode.CLIENTS_STAY_CONNECTED,
-                    values.mapping(),
-                    "clients can still reach the servers in zone '" + target.zone()
-                            + "', which are also partitioned from each other: write shape: zone to isolate the whole"
-                            + " zone");
         }
         Direction direction = values.find(DIRECTION);
         if (shape == Partition.Shape.MAJORITIES_RING && direction != null && direction != Direction.BOTH) {
@@ -276,6 +299,6 @@ final class PartitionKeys {
         return values.has(BETWEEN)
                 || (groups != null && groups.size() > 1)
                 || (target != null && target.nodes().stream().anyMatch(node -> node.startsWith("c")))
-                || values.find(SHAPE) == Partition.Shape.ZONE;
+                || (target != null && target.zone() != null);
     }
 }

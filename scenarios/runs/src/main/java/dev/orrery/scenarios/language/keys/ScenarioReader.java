@@ -13,11 +13,13 @@ import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.migration.Migration;
+import dev.orrery.sim.system.SystemProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,12 +96,37 @@ public final class ScenarioReader {
     }
 
     private static @Nullable Scenario scenario(YamlNode root, SourceText source, Scope scope) {
-        ReleaseDefaults defaults = ReleaseDefaults.in(String.join("\n", source.lines()));
+        String text = String.join("\n", source.lines());
+        ReleaseDefaults defaults = ReleaseDefaults.in(text);
         Scenario scenario = root.at("services") != null
                 ? ServiceScenarioKeys.read((YamlNode.Mapping) Migration.scenario(root, defaults), scope)
-                : ScenarioKeys.SHAPE.read(
-                        Migration.scenario(new ProfileMerge(scope, defaults).applyTo(root), defaults), scope);
+                : Migration.read(root, text, new Keys(scope, defaults));
         return scenario == null ? null : scenario.withDefaults(defaults);
+    }
+
+    /** The keys of a scenario with a system and a workload. */
+    private record Keys(Scope scope, ReleaseDefaults defaults) implements Migration.Language {
+        @Override
+        public Map<String, SystemProvider> systems() {
+            return Catalog.in(scope).systems();
+        }
+
+        @Override
+        public YamlNode complete(YamlNode root) {
+            return Migration.scenario(new ProfileMerge(scope, defaults).applyTo(root), defaults);
+        }
+
+        @Override
+        public @Nullable Scenario read(YamlNode root) {
+            return ScenarioKeys.SHAPE.read(root, scope);
+        }
+
+        @Override
+        public @Nullable Scenario tryToRead(YamlNode root, Problems problems) {
+            Scope trial = new Scope(problems);
+            trial.provide(Facts.CATALOG, Catalog.in(scope));
+            return ScenarioKeys.SHAPE.read(root, trial);
+        }
     }
 
     /** Returns the problems of the YAML and of its keys, each at its place in the file or in an override. */

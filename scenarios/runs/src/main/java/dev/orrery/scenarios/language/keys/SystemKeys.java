@@ -15,7 +15,6 @@ import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.scenarios.language.form.Values;
-import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.system.NativeSystem;
 import dev.orrery.sim.system.Option;
@@ -205,14 +204,14 @@ final class SystemKeys {
                             COUNT,
                             new ByKind<>(NAMED.expected(), YamlNode.Mapping.class, IN_ZONES, NAMED, nodes -> NAMED),
                             nodes -> nodes.equals(numbered(nodes.size())) ? COUNT : NAMED),
-                    system -> hasCountedServers(system)
+                    system -> system.hooks().hasResource()
                                     || system.nodes()
                                             .equals(numbered(system.hooks().defaultNodes(system.options())))
                             ? null
                             : system.nodes(),
-                    "The initial nodes. Give a count (for n1, n2 and so on), zones with counts, or a list of"
-                            + " names with optional zones and weights. For a lock, the last node is the protected resource.")
-            .defaultDescription("5, but 2 for central-lock and 7 for ring-fs")
+                    "The initial servers. Give a count (for n1, n2 and so on), zones with counts, or a list of"
+                            + " names with optional zones and weights. A lock also has its 'resource'.")
+            .defaultDescription("5, but 1 for central-lock, 4 for other locks and 7 for ring-fs")
             .examples(
                     "3",
                     "5",
@@ -223,12 +222,24 @@ final class SystemKeys {
     private static final Key<SystemSpec, List<Node>> SERVERS = Key.<SystemSpec, List<Node>>of(
                     "servers",
                     NODES.form(),
-                    system -> hasCountedServers(system) ? numbered(system.serverCount()) : null,
-                    "The initial servers, as an alternative to 'nodes'. A lock gets one more node, the protected"
-                            + " resource: with 3 servers, it is n4. For other systems, both keys mean the same.")
+                    system -> system.hooks().hasResource() ? servers(system) : null,
+                    "The initial servers, with the same meaning as 'nodes'.")
             .defaultDescription("the value of `nodes`")
             .examples("3", "5")
             .exampleSiblings("name: raft-kv");
+
+    private static final Key<SystemSpec, Node> RESOURCE = Key.<SystemSpec, Node>of(
+                    "resource",
+                    ONE_NODE,
+                    system -> system.hooks().hasResource()
+                                    && !system.nodes().getLast().equals(nextNode(servers(system)))
+                            ? system.nodes().getLast()
+                            : null,
+                    "For a lock: the node that the lock protects, which is not one of its servers.")
+            .defaultDescription("the next free name, such as n4 after 3 servers, in no zone")
+            .examples("store", "{name: db, zone: a}")
+            .exampleSiblings("name: redlock")
+            .exampleFrame("system: {…}\nworkload: {name: critical-section, clients: 2}");
 
     private static final Key<SystemSpec, Map<String, String>> OPTIONS = Key.<SystemSpec, Map<String, String>>of(
                     "options",
@@ -249,12 +260,14 @@ final class SystemKeys {
             .key(LIKE)
             .key(NODES)
             .key(SERVERS)
+            .key(RESOURCE)
             .key(OPTIONS)
             .exactlyOne(List.of(NAME, LIKE))
             .atMostOne(List.of(NODES, SERVERS))
             .shortForm(List.of(NAME, LIKE))
             .rule(SystemKeys::provideNames)
             .rule(SystemKeys::checkNames)
+            .rule(SystemKeys::checkResource)
             .rule(SystemKeys::checkOptions)
             .condition(
                     () -> OptionsForm.conditions("name", Catalog.onClassPath().systems(), SystemProvider::options))
@@ -285,6 +298,9 @@ final class SystemKeys {
         system.provider().options().stream()
                 .filter(option -> !system.options().isChosen(option))
                 .forEach(option -> texts.remove(option.name(), option.initial()));
+        system.provider().options().stream()
+                .filter(option -> option.ignoredBecauseOf(system.options()).isPresent())
+                .forEach(option -> texts.remove(option.name()));
         return texts;
     }
 
@@ -324,34 +340,65 @@ final class SystemKeys {
         }
     }
 
-    private static boolean hasCountedServers(SystemSpec system) {
-        return system.hooks().hasResource()
-                && system.nodes().equals(numbered(system.nodes().size()));
+    private static List<Node> servers(SystemSpec system) {
+        return system.nodes().subList(0, system.serverCount());
+    }
+
+    /** Returns the servers; null if an invalid value leaves them unknown. */
+    private static @Nullable List<Node> servers(Values values, Scope scope) {
+        SystemProvider system = scope.known(Facts.SYSTEM).orElse(null);
+        if (values.has(NODES) || values.has(SERVERS) || system == null) {
+            return values.find(values.has(SERVERS) ? SERVERS : NODES);
+        }
+        Map<String, String> chosen = values.find(OPTIONS);
+        return chosen == null
+                ? null
+                : numbered(SystemHooks.of(system).defaultNodes(Options.of(system.options(), chosen)));
     }
 
     /** Returns all nodes, including a lock's resource; null if an invalid value leaves them unknown. */
     private static @Nullable List<Node> nodes(Values values, Scope scope) {
-        SystemProvider system = scope.known(Facts.SYSTEM).orElse(null);
-        if (values.has(NODES) || system == null) {
-            return values.find(NODES);
-        }
-        if (!values.has(SERVERS)) {
-            Map<String, String> chosen = values.find(OPTIONS);
-            return chosen == null
-                    ? null
-                    : numbered(SystemHooks.of(system).defaultNodes(Options.of(system.options(), chosen)));
-        }
-        List<Node> servers = values.find(SERVERS);
-        if (servers == null || !SystemHooks.of(system).hasResource()) {
+        List<Node> servers = servers(values, scope);
+        if (servers == null || !hasResource(scope).orElse(false)) {
             return servers;
         }
+        Node resource = values.has(RESOURCE) ? values.find(RESOURCE) : nextNode(servers);
+        return resource == null
+                ? null
+                : Stream.concat(servers.stream(), Stream.of(resource)).toList();
+    }
+
+    private static Optional<Boolean> hasResource(Scope scope) {
+        return scope.known(Facts.SYSTEM).map(system -> SystemHooks.of(system).hasResource());
+    }
+
+    private static Node nextNode(List<Node> servers) {
         List<String> taken = servers.stream().map(Node::name).toList();
         int number = servers.size() + 1;
         while (taken.contains("n" + number)) {
             number++;
         }
-        return Stream.concat(servers.stream(), Stream.of(new Node("n" + number, null)))
-                .toList();
+        return new Node("n" + number, null);
+    }
+
+    private static void checkResource(Values values, Scope scope) {
+        Node resource = values.find(RESOURCE);
+        List<Node> servers = servers(values, scope);
+        if (resource == null || servers == null) {
+            return;
+        }
+        if (!hasResource(scope).orElse(true)) {
+            scope.problem(
+                    ProblemCode.NEEDS_ANOTHER_KEY,
+                    values.keyAt(RESOURCE),
+                    "only a lock has a protected resource: remove 'resource'");
+        } else if (isClientName(resource.name())
+                || servers.stream().anyMatch(server -> server.name().equals(resource.name()))) {
+            scope.problem(
+                    ProblemCode.NOT_A_NAME,
+                    values.at(RESOURCE),
+                    "'" + resource.name() + "' is the name of a server or a client: rename the resource");
+        }
     }
 
     private static void provideNames(Values values, Scope scope) {
@@ -435,19 +482,6 @@ final class SystemKeys {
         String objection = new SystemSpec(provider, nodes, options).validate();
         if (objection != null) {
             scope.problem(ProblemCode.WRONG_OPTION, OptionsForm.place(values.at(OPTIONS), objection), objection);
-        }
-        int servers = nodes.size() - 1;
-        if (objection == null
-                && values.has(NODES)
-                && SystemHooks.of(provider).grantsByMajority(options)
-                && servers % 2 == 0) {
-            scope.problem(
-                    ProblemCode.SMALLER_QUORUM,
-                    values.at(NODES),
-                    nodes.size() + " nodes are " + servers
-                            + " servers and the protected resource, so the lock tolerates "
-                            + Counted.of(servers / 2 - 1, "failed server") + ", not " + servers / 2
-                            + ": to count only servers, write 'servers' instead of 'nodes'");
         }
         List<String> services = SystemHooks.of(provider).fallibleServices(nodes.size(), options);
         scope.provide(Facts.SERVICES, services);

@@ -86,7 +86,9 @@ final class WorldKeys {
                                 + " zone twice. Clients have no zone unless you set one in `workload`.")
                 .required()
                 .examples("[a, b]", "[b, b]")
-                .exampleSiblings("latency: 30ms");
+                .exampleSiblings("latency: 30ms")
+                .exampleFrame("system: {name: raft-kv, nodes: {zones: {a: 1, b: 2}}}\n"
+                        + "network: {distances: [{…}, {between: [b, a], latency: 30ms}]}");
         Key<Distance, Distribution> latency = Key.<Distance, Distribution>of(
                         "latency", DistributionKeys.FORM, Distance::latency, "The latency of a message.")
                 .required()

@@ -1,13 +1,10 @@
 package dev.orrery.scenarios.language.keys;
 
-import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.form.Scope;
-import dev.orrery.sim.fault.MembershipFault.AddNode;
-import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.network.NetworkConfig;
 import dev.orrery.sim.network.NetworkConfig.Distance;
 import dev.orrery.sim.random.Distribution;
@@ -17,11 +14,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * The pairs of zones between which messages travel, and the warnings about distances that do not match them.
+ * The pairs of zones between which messages travel, and the checks of distances that do not match them.
  *
  * @param servers the zones of the servers, including the servers that faults add
  * @param clients the zones of the clients
@@ -34,19 +30,6 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
         Set<String> servers = new LinkedHashSet<>(scope.known(Facts.ZONES).orElse(List.of()));
         servers.addAll(scope.known(Facts.ADDED_ZONES).orElse(List.of()));
         return new ZoneLinks(servers, scope.known(Facts.CLIENT_ZONES).orElse(List.of()));
-    }
-
-    /** Returns the zones of a scenario. */
-    public static ZoneLinks of(Scenario scenario) {
-        Set<String> servers = new LinkedHashSet<>();
-        scenario.system().nodes().forEach(server -> servers.add(server.zone()));
-        for (PlannedFault planned : scenario.faults().faults()) {
-            if (planned.fault().action() instanceof AddNode added) {
-                servers.add(added.zone());
-            }
-        }
-        servers.remove(null);
-        return new ZoneLinks(servers, scenario.workload().zones().names());
     }
 
     List<String> zones() {
@@ -65,7 +48,7 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
     }
 
     /**
-     * Warns about pairs of zones without a distance, and about distances that never apply.
+     * Rejects pairs of zones without exactly one distance, and warns about distances that never apply.
      *
      * @param at the value of {@code network.distances}
      */
@@ -79,9 +62,11 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
             Distance entry = network.distances().get(i);
             Distance earlier = first.putIfAbsent(pair(entry), entry);
             String reason = null;
+            ProblemCode code = ProblemCode.UNUSED_DISTANCE;
             if (earlier != null) {
                 reason = "an earlier entry already sets " + entry.zone() + " and " + entry.other() + " to "
                         + DistributionKeys.FORM.write(earlier.latency()) + " in both directions";
+                code = earlier.latency().equals(entry.latency()) ? code : ProblemCode.GIVEN_TWICE;
             } else if (!links.hasServerIn(entry.zone(), entry.other())) {
                 reason = "it connects only clients, which do not send messages to each other";
             } else if (entry.zone().equals(entry.other())
@@ -93,8 +78,7 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
             if (reason != null
                     && at instanceof YamlNode.Sequence list
                     && !isAt(list.items().get(i), list)) {
-                scope.problem(
-                        ProblemCode.UNUSED_DISTANCE, list.items().get(i), "this distance never applies: " + reason);
+                scope.problem(code, list.items().get(i), "this distance never applies: " + reason);
             }
         }
         List<String> slowInside = links.servers.stream()
@@ -105,14 +89,14 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
                 .toList();
         if (!slowInside.isEmpty()) {
             scope.problem(
-                    ProblemCode.MISSING_DISTANCE,
+                    ProblemCode.ODD_OPTIONS,
                     at,
                     "no distance within " + String.join(", ", slowInside)
                             + ": these messages use network.latency, which is "
                             + DistributionKeys.FORM.write(network.latency())
                             + " and slower than a link to another zone");
         }
-        links.warnAboutMissing(network, at, scope);
+        links.rejectMissing(network, at, scope);
     }
 
     /** Returns the median round trips in nanoseconds, by pair of zones, such as {@code a and b}. */
@@ -129,7 +113,7 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
     }
 
     /** Returns the pairs of zones that exchange messages but have no distance, each as {@code a and b}. */
-    public List<String> missing(NetworkConfig network) {
+    private List<String> missing(NetworkConfig network) {
         List<List<String>> given =
                 network.distances().stream().map(ZoneLinks::pair).toList();
         List<String> zones = zones();
@@ -144,19 +128,7 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
         return missing;
     }
 
-    /** Returns the first pair of zones that exchange messages and have two different distances, as {@code a and b}. */
-    public Optional<String> contradicted(NetworkConfig network) {
-        Map<List<String>, Distribution> first = new LinkedHashMap<>();
-        for (Distance entry : network.distances()) {
-            Distribution earlier = first.putIfAbsent(pair(entry), entry.latency());
-            if (earlier != null && !earlier.equals(entry.latency()) && hasServerIn(entry.zone(), entry.other())) {
-                return Optional.of(String.join(" and ", pair(entry)));
-            }
-        }
-        return Optional.empty();
-    }
-
-    private void warnAboutMissing(NetworkConfig network, YamlNode at, Scope scope) {
+    private void rejectMissing(NetworkConfig network, YamlNode at, Scope scope) {
         List<String> missing = missing(network);
         if (!missing.isEmpty()) {
             int listed = Math.min(missing.size(), MAX_LISTED_PAIRS);
@@ -165,8 +137,7 @@ public record ZoneLinks(Set<String> servers, Collection<String> clients) {
                     at,
                     "no distance between " + String.join(", ", missing.subList(0, listed))
                             + (listed < missing.size() ? ", and " + (missing.size() - listed) + " more pairs" : "")
-                            + ": these messages use network.latency, which is "
-                            + DistributionKeys.FORM.write(network.latency()));
+                            + ": add each pair to 'network.distances'");
         }
     }
 

@@ -73,13 +73,6 @@ final class SettingWarnings {
                     .ifPresent(guess -> warnings.add(
                             FaultWarning.ofSetting(guess.key(), "the times depend on " + guess.timeAndFix())));
         }
-        // A safeguard can also cause the outage that misses a threshold.
-        if (!judged.hasViolation()) {
-            played.system()
-                    .hooks()
-                    .safeguards()
-                    .forEach((option, what) -> warnings.add(FaultWarning.ofSetting("system.options." + option, what)));
-        }
         return warnings;
     }
 
@@ -131,12 +124,10 @@ final class SettingWarnings {
                 .filter(planned -> planned.fault() instanceof Partition partition
                         && partition.shape() == Partition.Shape.ISOLATE
                         && partition.target().mode() == Target.Mode.ALL
-                        && (partition.target().nodes().size() > 1
-                                || partition.target().zone() != null))
+                        && partition.target().nodes().size() > 1)
                 .findFirst()
-                .map(
-                        planned -> FaultWarning.ofSetting(
-                                "faults",
-                                "a partition also isolates its targets from each other: to keep them together, use 'groups' or 'shape: zone'"));
+                .map(planned -> FaultWarning.ofSetting(
+                        "faults",
+                        "a partition also isolates its targets from each other: to keep them together, use 'groups'"));
     }
 }

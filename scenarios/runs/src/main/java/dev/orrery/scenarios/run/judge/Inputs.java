@@ -2,7 +2,6 @@ package dev.orrery.scenarios.run.judge;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
-import dev.orrery.scenarios.language.keys.ZoneLinks;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.Fault;
@@ -112,15 +111,6 @@ public final class Inputs {
             return Optional.of(
                     new Guess("cpu", "the speed of the slow node: set 'cpu.service-time', or the fault's 'cost'"));
         }
-        if (scenario.network().distances().isEmpty()) {
-            return Optional.empty();
-        }
-        ZoneLinks links = ZoneLinks.of(scenario);
-        return links.missing(scenario.network()).stream()
-                .findFirst()
-                .map(pair -> pair + ": add it to 'network.distances'")
-                .or(() -> links.contradicted(scenario.network())
-                        .map(pair -> pair + ", which has two values: keep one entry for both directions"))
-                .map(pairAndFix -> new Guess(DISTANCES, "the distance between " + pairAndFix));
+        return Optional.empty();
     }
 }

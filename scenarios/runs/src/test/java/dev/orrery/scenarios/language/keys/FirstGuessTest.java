@@ -149,13 +149,13 @@ final class FirstGuessTest {
                 // Kubernetes leases and ShedLock
                 """
                 name: lease
-                system: {name: raft-lock, nodes: 4, options: {«leaseDuration|lease»: 15s, «renewDeadline|renewal-timeout»: 10s, «retryPeriod|poll»: 2s}}
+                system: {name: raft-lock, servers: 3, options: {«leaseDuration|lease»: 15s, «renewDeadline|renewal-timeout»: 10s, «retryPeriod|poll»: 2s}}
                 workload: {name: scheduled-job, options: {«lockAtLeastFor|min-hold»: 5s, «lockAtMostFor|max-hold»: 30s, «interval|period»: 1m}}
                 faults: [{kill: {role: «primary|holder»}, at: 6s}]
                 """,
                 """
                 name: key
-                system: {name: redlock, nodes: 2, options: {«leaseDuration|ttl»: 15s, «retryPeriod|retry-delay»: 2s}}
+                system: {name: redlock, servers: 1, options: {«leaseDuration|ttl»: 15s, «retryPeriod|retry-delay»: 2s}}
                 workload: {name: leader-election}
                 faults: [{kill: {role: «leader|holder»}, at: 6s}]
                 """,

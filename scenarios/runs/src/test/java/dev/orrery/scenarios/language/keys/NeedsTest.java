@@ -15,7 +15,6 @@ import dev.orrery.sim.check.session.SessionCheckProvider;
 import dev.orrery.sim.check.transaction.IsolationChecks;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SystemProvider;
-import dev.orrery.sim.workload.WorkloadHooks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +60,7 @@ final class NeedsTest {
                 : List.of("dynamo-kv", "ring-fs").contains(system) ? "{add-node: {}, at: 2s}" : "";
         String load = workload.equals("scheduled-job")
                 ? ", options: {period: 1s}"
-                : WorkloadHooks.of(CATALOG.workload(workload)).setsOwnPace() ? "" : ", rate: 20/s";
+                : WorkloadKeys.ignores(CATALOG.workload(workload), "rate") ? "" : ", rate: 20/s";
         return "name: needs\nsystem: {name: %s, nodes: %s}\nworkload: {name: %s%s}\nduration: %s\nfaults: [%s]\nchecks: %s\nthresholds: {%s}"
                 .formatted(
                         system,

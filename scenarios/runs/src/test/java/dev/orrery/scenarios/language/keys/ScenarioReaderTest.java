@@ -266,8 +266,7 @@ final class ScenarioReaderTest {
     void zonesOfClientsNeedAServerADistanceOrAFault() {
         assertEquals(List.of("3:34 S032 unknown zone 'west'; known: a, b"), withClients("zone: west", ""));
         assertEquals(
-                List.of(
-                        "4:22 W012 no distance between a and b, b and west: these messages use network.latency, which is 1ms"),
+                List.of("4:22 S056 no distance between a and b, b and west: add each pair to 'network.distances'"),
                 withClients("zone: west", "network: {distances: [{between: [west, a], latency: 9ms}]}"));
         assertEquals(
                 List.of(),
@@ -277,15 +276,6 @@ final class ScenarioReaderTest {
                 List.of(
                         "4:10 S051 the zone 'west' has only clients, so only a partition with the shape zone can affect it"),
                 withClients("zone: west", "faults: [{kill: {target: {zone: west}, restart-after: 1s}, at: 1s}]"));
-    }
-
-    @Test
-    void isolatedServersOfAZoneWithClientsGiveAWarning() {
-        assertEquals(
-                List.of(
-                        "4:22 W009 clients can still reach the servers in zone 'a', which are also partitioned from each other:"
-                                + " write shape: zone to isolate the whole zone"),
-                withClients("zone: a", "faults: [{partition: {target: {zone: a}}, at: 1s, for: 1s}]"));
     }
 
     @Test
