@@ -83,10 +83,12 @@ final class FaultLabels {
         return fault.planned().fault().kind() + (direction == null ? "" : " " + direction);
     }
 
-    /** Returns whether a fault impairs only links between servers, which is the default. */
+    /** Returns whether a fault impairs only links between servers, which is the default except under a lock. */
     private boolean sparesClients(ExecutedFault fault) {
         return fault.planned().fault().action() instanceof LinkFault link
-                && link.links().peers() == Links.Peers.SERVERS
+                && (link.links().peers() == Links.Peers.SERVERS
+                        || (link.links().peers() == Links.Peers.PROTOCOL
+                                && !played.scenario().system().hooks().hasResource()))
                 && !played.clients().ids().isEmpty()
                 && Collections.disjoint(fault.nodes(), played.clients().ids());
     }
