@@ -13,7 +13,7 @@ disk: {sync: 500us..3ms}
 workload: {name: critical-section, clients: 4, think: 20ms, timeout: 2s, options: {length: 10ms..80ms, extend: true}}
 faults:
   # Clients start in turn, so that n1 to n4 crash in this order. None of their quorums contains an earlier peer.
-  - partition: {shape: isolate, target: {nodes: [n1]}}
+  - partition: {shape: isolate, target: {nodes: [n1]}, peers: servers}
     at: 0s
     for: 2s
   - pause: {target: {nodes: [c2]}}

@@ -16,7 +16,7 @@ faults:
   - clog: {target: {role: holder}}
     every: {period: 700ms..1s, times: 7}
     for: 650ms
-  - partition: {shape: isolate, target: {role: leader}}
+  - partition: {shape: isolate, target: {role: leader}, peers: servers}
     every: 1500ms..2500ms
     for: 500ms
   - transfer-leadership: {target: {nodes: [n1, n2, n3, n4], mode: one}}

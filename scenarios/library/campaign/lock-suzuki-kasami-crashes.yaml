@@ -15,7 +15,7 @@ faults:
   - clog: {target: {role: holder}}
     every: {period: 700ms..1s, times: 7}
     for: 600ms
-  - reorder: {percent: 20%, by: 50ms..300ms}
+  - reorder: {percent: 20%, by: 50ms..300ms, peers: servers}
     at: 4s
     for: 2s
   # A server with a corrupt disk halts, so these faults come last.

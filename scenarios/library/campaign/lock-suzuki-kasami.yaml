@@ -14,7 +14,7 @@ faults:
   - pause: {target: {nodes: [n1, n2, n3, n4, n5], mode: one}}
     every: 900ms..3s
     for: 1ms..800ms
-  - partition: {shape: halves}
+  - partition: {shape: halves, peers: servers}
     every: 1s..3s
     for: 200ms..900ms
 heal: {at: 7s, core: [n1, n2, n3, n4, n5, n6], converge-within: 5s}

@@ -14,7 +14,7 @@ sections:
     figure:
       scenario: |
         name: frozen-holder
-        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -70,7 +70,7 @@ sections:
     figure:
       scenario: |
         name: frozen-transfer
-        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -113,7 +113,7 @@ sections:
     figure:
       scenario: |
         name: length-of-a-lease
-        system: {name: central-lock, servers: 1, options: {lease: ${lease}s, checks-lease: false}}
+        system: {name: central-lock, servers: 1, options: {lease: ${lease}s}}
         seed: 4
         duration: 6s
         network: {latency: 40ms..50ms}
@@ -151,7 +151,7 @@ sections:
     figure:
       scenario: |
         name: careful-holder
-        system: {name: central-lock, servers: 1, options: {lease: 1s, client-retry: 5s}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, client-retry: 5s, checks-lease: true}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -199,7 +199,7 @@ sections:
     figure:
       scenario: |
         name: fencing
-        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false, fencing: ${checked}}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: ${checked}}}
         seed: 4
         duration: 4s
         network: {latency: 40ms..50ms}
@@ -298,7 +298,7 @@ sections:
     figure:
       scenario: |
         name: redlock-clock
-        system: {name: redlock, servers: 5, options: {ttl: 4s, expiry-clock: ${expiry}}}
+        system: {name: redlock, servers: 5, options: {ttl: 4s, expiry-clock: ${expiry}, checks-lease: true}}
         seed: 3
         duration: 3s
         network: {latency: 10ms..20ms}
@@ -353,7 +353,7 @@ sections:
     figure:
       scenario: |
         name: random-freezes
-        system: {name: central-lock, servers: 1, options: {lease: 1s, checks-lease: false, fencing: ${checked}}}
+        system: {name: central-lock, servers: 1, options: {lease: 1s, fencing: ${checked}}}
         duration: 6s
         network: {latency: 10ms..20ms}
         workload: {name: critical-section, clients: 2, think: 200ms..900ms, timeout: 10s, options: {length: 300ms}}

@@ -114,8 +114,7 @@ public sealed interface NetworkFault extends Fault {
             return new Partition(shape, target, direction, block, other, peers);
         }
 
-        /** Returns the same partition for other peers. */
-        public Partition withPeers(Peers other) {
+        private Partition withPeers(Peers other) {
             return new Partition(shape, target, direction, block, groups, other);
         }
 

@@ -1,6 +1,6 @@
 name: request-after-its-release-blocks-no-lock
 seed: 0x1
-system: {name: central-lock, servers: 1, options: {lease: 10s}}
+system: {name: central-lock, servers: 1, options: {lease: 10s, checks-lease: true}}
 duration: 2s
 network:
   latency: 1ms

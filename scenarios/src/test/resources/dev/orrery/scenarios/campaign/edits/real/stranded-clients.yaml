@@ -1,5 +1,5 @@
 name: stranded-clients
-system: {name: raft-lease-lock, servers: 3, options: {lease: 2s}}
+system: {name: raft-lease-lock, servers: 3, options: {lease: 2s, checks-lease: true}}
 duration: 40s
 workload: {name: critical-section, clients: 3, think: 200ms}
 faults:
