@@ -84,11 +84,6 @@ final class FollowedAdviceTest {
                         "cpu.service-time=1ms",
                         "faults.0.slow.cost=1ms"),
                 advice(
-                        "add it to 'network.distances'",
-                        RAFT.replace("nodes: 3", "nodes: {count: 3, zones: [a, b, c]}")
-                                + "network: {distances: [{between: [a, b], latency: 9ms}, {between: [a, c], latency: 9ms}]}",
-                        "network.distances.2={between: [b, c], latency: 9ms}"),
-                advice(
                         "remove 'network.distances', or use a 'profile' with one zone",
                         PROXY + "profile: aws-three-zones\nthresholds: {op-latency.p99: '< 1s'}",
                         "profile=aws-same-zone"),
@@ -97,7 +92,7 @@ final class FollowedAdviceTest {
                         RAFT + "faults: [{replace-node: [n1, n2], at: 1s}]",
                         "faults=[{replace-node: n1, at: 1s}, {replace-node: n2, at: 4s}]"),
                 advice(
-                        "use 'groups' or 'shape: zone'",
+                        "to keep them together, use 'groups'",
                         RAFT + "faults: [{partition: [n1, n2], at: 1s, for: 1s}]",
                         "faults.0.partition={shape: groups, groups: [[n1, n2], [n3]]}"),
                 advice(

@@ -48,7 +48,7 @@ final class RunHistoriesTest {
                     default -> "register";
                 };
         int nodes = switch (system) {
-            case "central-lock" -> 2;
+            case "central-lock" -> 1;
             case "ring-fs" -> 6;
             default -> 3;
         };

@@ -24,9 +24,9 @@ final class LockDefaultsTest {
 
     @Test
     void serversExcludeTheResourceAndEitherKeyOverridesTheOther() {
-        assertEquals(valid(RAFT.replace("servers: 3", "nodes: 4")), valid(RAFT));
+        assertEquals(valid(RAFT.replace("servers: 3", "nodes: 3")), valid(RAFT));
         assertEquals("n4", valid(RAFT).system().resource().orElseThrow().name());
-        assertEquals(5, valid(RAFT, "system.nodes=6").system().serverCount());
+        assertEquals(6, valid(RAFT, "system.nodes=6").system().serverCount());
         assertEquals(
                 5, valid(RAFT, "system.nodes=8", "system.servers=5").system().serverCount());
         assertEquals(3, valid(RAFT, "profile=aws-three-zones").system().serverCount());

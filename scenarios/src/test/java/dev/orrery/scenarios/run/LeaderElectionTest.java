@@ -95,7 +95,9 @@ final class LeaderElectionTest {
 
     @Test
     void partitionedLeaderFailsWhenThePartitionStarts() {
-        RunResult result = elect(CENTRAL, "faults: [{partition: {target: {role: holder}}, at: 5500ms, for: 6s}]");
+        RunResult result = elect(
+                CENTRAL.replace("}", ", checks-lease: true}"),
+                "faults: [{partition: {target: {role: holder}}, at: 5500ms, for: 6s}]");
         assertEquals(List.of(End.PARTITIONED, End.NONE), ends(result));
         // Renewed at 5s, so the lease ends at 8s.
         assertTakeover(2.5, 2.52, result);

@@ -39,8 +39,8 @@ final class LockZonesTest {
     @MethodSource("dev.orrery.scenarios.run.LockRuns#systems")
     void zonesAddNoOutageWithoutAFault(String system) {
         for (String workload : List.of(sections("1s", "30s"), "leader-election")) {
-            RunResult result =
-                    inZones(system.replaceFirst("nodes: (\\d)", "nodes: {count: $1, zones: [a, b]}"), workload, "");
+            String placed = "servers: {count: $1, zones: [a, b]}, resource: {name: db, zone: b}";
+            RunResult result = inZones(system.replaceFirst("servers: (\\d)", placed), workload, "");
             assertEquals(result.outages(), ZoneOutages.andOverall(result), workload);
         }
     }

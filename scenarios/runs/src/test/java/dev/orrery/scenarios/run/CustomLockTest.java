@@ -28,7 +28,7 @@ final class CustomLockTest {
         Scenario scenario =
                 LockRuns.subject("""
                 name: custom
-                system: {name: %s, nodes: 4, options: {%s}}
+                system: {name: %s, servers: 3, options: {%s}}
                 duration: 10s
                 workload: {name: critical-section, clients: 3}
                 faults: [%s]

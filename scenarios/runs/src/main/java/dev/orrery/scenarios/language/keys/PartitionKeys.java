@@ -142,7 +142,7 @@ final class PartitionKeys {
 
     private static final Key<Fault, Peers> PEERS = parameter(
                     "peers",
-                    new Choice<Peers>("partition-peers")
+                    new Choice<Peers>("peers")
                             .word(
                                     "protocol",
                                     Peers.PROTOCOL,
