@@ -141,6 +141,9 @@ final class DefaultsTest {
                 read("system: " + system + "\nworkload: " + workload).problems().stream()
                         .map(problem -> problem.code().id())
                         .collect(Collectors.joining(" ")));
+        assertEquals(
+                codes.startsWith("S"),
+                read("system: " + system + "\nworkload: " + workload).scenario() == null);
     }
 
     @ParameterizedTest

@@ -67,7 +67,7 @@ public final class ScenarioReader {
                 ? null
                 : StoredText.of(files.resolvedText(root, file.source(), overrides), file.source(), scenario, overrides);
         boolean isValid =
-                StoredText.fits(stored, root, scope) && file.problems().isEmpty();
+                StoredText.fits(stored, root, scope) && file.problems().isEmpty() && scope.errors() == 0;
         if (isValid && stored != null && files != null && files.hasOmissions()) {
             scenario = read(name, stored, Overrides.NONE, catalog).scenario();
         }
