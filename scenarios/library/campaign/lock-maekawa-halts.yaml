@@ -6,14 +6,14 @@ description: >
 system:
   name: maekawa-lock
   servers: 13
-  options: {retransmit: 100ms, lease: 200ms, fencing: true, client-retry: 50ms}
+  options: {retransmit: 100ms, lease: 200ms, fencing: true, client-retry: 50ms, checks-lease: true}
 duration: 2s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}
 workload: {name: critical-section, clients: 4, think: 20ms, timeout: 2s, options: {length: 10ms..80ms, extend: true}}
 faults:
   # Clients start in turn, so that n1 to n4 crash in this order. None of their quorums contains an earlier peer.
-  - partition: {shape: isolate, target: {nodes: [n1]}}
+  - partition: {shape: isolate, target: {nodes: [n1]}, peers: servers}
     at: 0s
     for: 2s
   - pause: {target: {nodes: [c2]}}

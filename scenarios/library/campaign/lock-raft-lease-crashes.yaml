@@ -7,7 +7,7 @@ system:
   name: raft-lease-lock
   servers: 3
   options: {renewal-interval: 60ms, renewal-timeout: 150ms, poll: 10ms, snapshot-after: 30, lease: 300ms, drift-bound-ppm: 50000,
-    fencing: true, reentrant: true, client-retry: 30ms}
+    fencing: true, reentrant: true, client-retry: 30ms, checks-lease: true}
 duration: 9s
 network: {latency: 1ms..5ms, loss: 1%, duplicate: 1%}
 disk: {sync: 500us..3ms}
@@ -17,7 +17,7 @@ faults:
   - clog: {target: {role: holder}}
     every: {period: 700ms..1s, times: 7}
     for: 650ms
-  - partition: {shape: isolate, target: {role: leader}}
+  - partition: {shape: isolate, target: {role: leader}, peers: servers}
     every: 1500ms..2500ms
     for: 500ms
   - transfer-leadership: {target: {nodes: [n1, n2, n3, n4], mode: one}}

@@ -39,8 +39,9 @@ public enum StandingCheck {
     /** Is reported only if it is inconclusive. */
     FAULTS_FIRE(
             "faults-fire",
-            "Each planned fault fires, and each message under 'network.deliveries' is sent. Otherwise the run is inconclusive. In a sweep,"
-                    + " it is enough that each of them occurs in some seed. It is reported only if it is inconclusive."),
+            "Each planned fault and at least one random fault take place, and each message under 'network.deliveries' is sent. A fault takes"
+                    + " place if it touches a message, disk or process during the test. Otherwise the run is inconclusive. In a sweep, one seed"
+                    + " is enough. It is reported only if it is inconclusive."),
 
     /** Is reported only if it does not pass. */
     WORKS_AT_THE_END(

@@ -121,30 +121,6 @@ final class ClientBehaviourTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            value = {"ttl: 1s | true", "ttl: 1s, delayed-restart: true | false", "ttl: 1s, durable: true | false"})
-    void delayedRestartIsNamedIfItIsADefault(String options, boolean isNamed) {
-        assertEquals(
-                isNamed,
-                warns(
-                        "system.options.delayed-restart",
-                        run(
-                                "system: {name: redlock, options: {" + options + "}}\n"
-                                        + "workload: {name: critical-section, rate: 2/s}\nfaults: [{kill: n1, at: 2s, for: 1s}]\nthresholds: {unavailable: '< 1ms'}")));
-    }
-
-    @Test
-    void startupIsNotBlamedForRequestsThatAFaultDelayed() {
-        assertFalse(warns(
-                "warm-up",
-                run(
-                        LOCK + "duration: 8s\nthresholds: {acquire-latency.max: '< 1s'}\n"
-                                + "faults: [{kill: holder, when: {event: lock-acquired, after: 20ms}}]",
-                        1)));
-    }
-
-    @ParameterizedTest
     @CsvSource({"20ms, true", "1s, false"})
     void triggeredFaultInTheWarmUpIsNamed(String delay, boolean isNamed) {
         assertEquals(

@@ -29,7 +29,7 @@ final class FaultWarningTest {
                             + "workload: {name: register, clients: 1, rate: 100/s, mix: {read: 1, write: 1}}",
             // The client does not start an operation before the run ends.
             "idle",
-                    "system: {name: central-lock, nodes: 2}\nworkload: {name: critical-section, clients: 1, think: 1h}");
+                    "system: {name: central-lock, servers: 1}\nworkload: {name: critical-section, clients: 1, think: 1h}");
 
     private static final String UNTOUCHED = """
             idle  | {partition: {target: N2}, at: 1s, for: 1s}              | no message was sent over its links
@@ -176,7 +176,6 @@ final class FaultWarningTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            {kill: {target: {role: leader}}, at: 1ms}                | kill at 1ms (faults.0) did not take place: no node matches one of role leader. To wait for one, use 'when: {role: leader}'
             {kill: {target: N2}, at: 1s}, {stop: {target: N2}, at: 2s} | stop at 2s (faults.1) did not take place: n2 is down
             {kill: {}, when: {event: leader-elected, term: 99}}      | kill (faults.0) did not take place: no node reported event leader-elected, term == 99
             {kill: {}, when: {event: leader-elected, after: 2.99s}}  | kill (faults.0) did not take place: the run ended at 3s, before it was due
@@ -193,11 +192,11 @@ final class FaultWarningTest {
     }
 
     @Test
-    void repeatedFaultThatMissedOnceIsNotAWarning() throws IOException {
+    void repeatedFaultWaitsForItsRoleWithoutAWarning() throws IOException {
         ExecutedPlan plan =
                 run("raft", "{pause: {target: {role: leader}}, every: {period: 1s, first: 1ms}, for: 50ms}", "");
         assertEquals(List.of(), plan.warnings(FaultWarning.Topic.FAULT));
-        assertEquals(List.of("pause at 1ms: no node matches one of role leader"), plan.skipped());
+        assertEquals(List.of(), plan.skipped());
     }
 
     @Test
