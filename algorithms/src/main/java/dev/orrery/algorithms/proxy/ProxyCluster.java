@@ -79,7 +79,9 @@ final class ProxyCluster implements Cluster, ClusterHooks {
 
     @Override
     public List<BackendLoad> backends(long from, long until) {
-        return pool.all.stream().map(server -> traffic.load(server, from, until)).toList();
+        return pool.all.stream()
+                .map(server -> traffic.load(server, from, until))
+                .toList();
     }
 
     @Override

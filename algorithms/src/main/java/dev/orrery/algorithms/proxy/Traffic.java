@@ -103,8 +103,9 @@ final class Traffic implements Observer {
 
     /** Summarises the attempts on a backend that started at or after a time. */
     BackendLoad load(NodeId backend, long from, long until) {
-        List<Entry> measured =
-                to(backend).stream().filter(entry -> entry.sentAt >= from && entry.sentAt < until).toList();
+        List<Entry> measured = to(backend).stream()
+                .filter(entry -> entry.sentAt >= from && entry.sentAt < until)
+                .toList();
         if (measured.isEmpty()) {
             return new BackendLoad(backend.name(), 0, 0, 0, 0, 0, 0, 0, 0, null);
         }

@@ -1,10 +1,9 @@
 package dev.orrery.scenarios.defaults;
 
-import dev.orrery.scenarios.language.keys.ScenarioReader;
-import dev.orrery.scenarios.Scenario;
-import java.util.Objects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -13,6 +12,7 @@ import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -78,7 +78,8 @@ final class LongerRunTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void planRepeatsTheRunBeyondItsDuration(long seed) {
-        String text = new PlainScenario(seed).head(false) + "duration: 6s\nnemesis: {profile: crashes, intensity: 90%}\n";
+        String text =
+                new PlainScenario(seed).head(false) + "duration: 6s\nnemesis: {profile: crashes, intensity: 90%}\n";
         FinishedRun run = Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(seed), RunOptions.LEAN);
         String plan = ScenarioWriter.write(run.executedScenario());
 
@@ -86,7 +87,10 @@ final class LongerRunTest {
 
         assertEquals(
                 run.result().extent().digest(),
-                Runs.run(Subject.of(read, plan), new Seed(seed), RunOptions.LEAN).result().extent().digest(),
+                Runs.run(Subject.of(read, plan), new Seed(seed), RunOptions.LEAN)
+                        .result()
+                        .extent()
+                        .digest(),
                 plan);
     }
 }

@@ -15,7 +15,12 @@ final class PlainScenario {
             new Family("{name: raft-kv, nodes: 3}", "register", 50, "", REPLICAS),
             new Family("{name: raft-kv, nodes: 5, options: {election-timeout: 1s}}", "register", 30, "", REPLICAS),
             new Family("{name: raft-lock, servers: 3, options: {fencing: true}}", "critical-section", 10, "", REPLICAS),
-            new Family("{name: central-lock, options: {lease: 1s, fencing: true}}", "critical-section", 10, "", List.of("n1")),
+            new Family(
+                    "{name: central-lock, options: {lease: 1s, fencing: true}}",
+                    "critical-section",
+                    10,
+                    "",
+                    List.of("n1")),
             new Family("{name: dynamo-kv, nodes: 5}", "mv-register", 40, "", List.of("n1", "n4")),
             new Family(
                     "{name: load-balancer, nodes: 4}",
@@ -37,8 +42,7 @@ final class PlainScenario {
         String load = isClosed
                 ? "clients: 4, think: 100ms"
                 : "rate: " + family.rate + "/s" + random.pick(List.of("", "", ", arrival: poisson", ", clients: 8"));
-        return "system: %s\n%sworkload: {name: %s, %s}\n"
-                .formatted(family.system, family.keys, family.workload, load);
+        return "system: %s\n%sworkload: {name: %s, %s}\n".formatted(family.system, family.keys, family.workload, load);
     }
 
     /** Returns a fault of one server, which ends after a time. */

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.defaults;
 
-import org.junit.jupiter.api.Tag;
 import static dev.orrery.scenarios.defaults.DefaultsTest.assertVerdict;
 import static dev.orrery.scenarios.defaults.DefaultsTest.run;
 import static dev.orrery.scenarios.defaults.DefaultsTest.valid;
@@ -12,6 +11,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -157,7 +157,8 @@ final class RunPhasesTest {
     @Test
     void faultThatDelaysTheFirstSuccessIsMeasured() {
         assertVerdict(
-                Verdict.FAIL, RAFT + "faults: [{pause: [n1, n2], at: 0s, for: 2s}]\nthresholds: {answered: \">= 99%\"}");
+                Verdict.FAIL,
+                RAFT + "faults: [{pause: [n1, n2], at: 0s, for: 2s}]\nthresholds: {answered: \">= 99%\"}");
     }
 
     @Test

@@ -28,12 +28,13 @@ final class UnfittedScenariosTest {
         long seconds = random.pick(List.of(10, 15, 20, 30));
         long heal = random.below(3) == 0 ? random.between(seconds / 2, seconds - 1) : seconds;
         boolean isClosed = random.below(4) == 0;
-        String faults =
-                switch (random.below(3)) {
-                    case 0 -> "faults: [" + plain.fault("at: " + random.between(1, heal - 1) + "s", random.between(500, 4_000)) + "]";
-                    case 1 -> "faults: [" + plain.fault("every: " + random.between(3, 4) + "s", random.between(300, 1_500)) + "]";
-                    default -> "nemesis: " + random.pick(List.of("crashes", "partitions", "network", "all"));
-                };
+        String faults = switch (random.below(3)) {
+            case 0 ->
+                "faults: [" + plain.fault("at: " + random.between(1, heal - 1) + "s", random.between(500, 4_000)) + "]";
+            case 1 ->
+                "faults: [" + plain.fault("every: " + random.between(3, 4) + "s", random.between(300, 1_500)) + "]";
+            default -> "nemesis: " + random.pick(List.of("crashes", "partitions", "network", "all"));
+        };
         List<String> limits = isClosed
                 ? List.of("unavailable: \"< 2m\"")
                 : List.of("unavailable: \"< 2m\"", "answered: \">= 1%\"", "op-latency.p50: \"< 1m\"");

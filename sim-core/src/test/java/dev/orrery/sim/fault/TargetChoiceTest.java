@@ -78,7 +78,10 @@ class TargetChoiceTest {
             TestCluster cluster = killing(target);
             assertEquals(List.of(), cluster.faults.executed());
             assertEquals(
-                    List.of(target.role() == null ? "kill at 1s: no node matches " + target : "kill: no node had the role emperor after the fault was due"),
+                    List.of(
+                            target.role() == null
+                                    ? "kill at 1s: no node matches " + target
+                                    : "kill: no node had the role emperor after the fault was due"),
                     cluster.faults.neverFired());
             assertEquals(
                     new TestCluster(7, 5, FaultPlan.NONE)

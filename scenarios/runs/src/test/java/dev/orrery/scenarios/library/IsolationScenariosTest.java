@@ -171,7 +171,9 @@ final class IsolationScenariosTest {
 
         assertEquals(
                 List.of(committed, aborted),
-                List.of(result.requests().counts().ok(), result.requests().counts().failed()));
+                List.of(
+                        result.requests().counts().ok(),
+                        result.requests().counts().failed()));
     }
 
     private static void assertAnomaly(@Nullable String anomaly, RunResult result) {

@@ -29,7 +29,8 @@ final class RingRegressionTest {
                 workload: {name: mv-register, clients: 1, rate: 1/s}
                 faults: [{kill: {target: all, disk: wipe, restart-after: 100ms}, at: 100ms}]
                 """);
-        long eventsPerSecond = result.extent().events() * 1_000_000_000 / result.extent().virtualNanos();
+        long eventsPerSecond =
+                result.extent().events() * 1_000_000_000 / result.extent().virtualNanos();
         assertTrue(eventsPerSecond < 2_000, "seed 1: " + eventsPerSecond);
     }
 

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.run;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.result.RunResult;
@@ -99,10 +98,10 @@ final class ClientBehaviourTest {
     void failoverLastsUntilTheClientsTimer(String driver, String setting, long millis) {
         RunResult result = run(
                 "system: raft-kv\nfaults: [{kill: leader, at: 2s}]\nworkload: {name: register, rate: 50/s, timeout: 1s, driver: {"
- + driver + "}}");
+                        + driver + "}}");
 
- assertEquals(
- setting,
+        assertEquals(
+                setting,
                 requireNonNull(result.impact().periods().get(1).harm())
                         .waits()
                         .get(0)

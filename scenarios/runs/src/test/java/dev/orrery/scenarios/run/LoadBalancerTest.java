@@ -214,7 +214,11 @@ final class LoadBalancerTest {
     void errorResponsesFailRequestsUnlessTheyAreRetried(String options, long ok) {
         assertEquals(
                 ok,
-                run(pool(options, STEADY, "{errors: {node: n3}, at: 0s}")).requests().ledger().counts().ok());
+                run(pool(options, STEADY, "{errors: {node: n3}, at: 0s}"))
+                        .requests()
+                        .ledger()
+                        .counts()
+                        .ok());
     }
 
     @Test

@@ -1,11 +1,10 @@
 package dev.orrery.scenarios.run.judge;
 
-import java.util.stream.Stream;
-import dev.orrery.scenarios.run.play.Continuation;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
+import dev.orrery.scenarios.run.play.Continuation;
 import dev.orrery.scenarios.run.play.Course;
 import dev.orrery.scenarios.run.play.Deadlines;
 import dev.orrery.scenarios.run.play.PlayedRun;
@@ -15,6 +14,7 @@ import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.fault.Heal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The checks and thresholds that cannot decide yet, and for which a run has to continue. */
 public final class OpenQuestions {
@@ -45,7 +45,8 @@ public final class OpenQuestions {
     private static boolean mayStartOutage(MeasuredRun run) {
         return Stream.concat(Stream.of(""), run.metrics().zones().stream())
                 .map(run.requests()::inZone)
-                .anyMatch(requests -> requests.endsUnanswered() && requests.finalOutage().isEmpty());
+                .anyMatch(requests ->
+                        requests.endsUnanswered() && requests.finalOutage().isEmpty());
     }
 
     private static List<HistoryCheck> checksWithDeadlines(MeasuredRun run) {

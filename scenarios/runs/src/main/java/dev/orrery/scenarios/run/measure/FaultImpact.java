@@ -414,10 +414,8 @@ public final class FaultImpact {
     private @Nullable String hitRate(Row row) {
         long warmUp = metrics.ledger().from();
         return row.joined().stream()
-                .map(stretch -> Lookups.between(
-                        played,
-                        Math.max(warmUp, stretch.from()),
-                        Math.max(warmUp, stretch.until())))
+                .map(stretch ->
+                        Lookups.between(played, Math.max(warmUp, stretch.from()), Math.max(warmUp, stretch.until())))
                 .reduce(Lookups::plus)
                 .flatMap(Lookups::hitRate)
                 .map(MetricKind.Unit.PERCENT::rounded)

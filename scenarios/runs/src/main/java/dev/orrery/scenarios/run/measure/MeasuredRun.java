@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.run.measure;
 
-import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.observe.NoteRecorder;
 import dev.orrery.scenarios.run.observe.RoleOverlap;
 import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.exhibit.LockUsage;
 import java.util.ArrayList;
 import java.util.List;
