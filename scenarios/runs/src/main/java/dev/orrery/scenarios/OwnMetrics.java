@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
 /**
- * The statistics of the metrics that a user's system records with {@code Host.metrics}, such as {@code commit-lag.p99}. They cover the
- * whole run and all labels.
+ * The statistics of the metrics that a user's system records with {@code Host.metrics}, such as {@code commit-lag.p99}. They cover all
+ * labels, and the time until the scenario's duration.
  */
 public record OwnMetrics(Metrics recorded, long endNanos) {
     /** The regular expression for a metric's name and statistic. */

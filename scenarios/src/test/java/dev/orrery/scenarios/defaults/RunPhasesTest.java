@@ -129,6 +129,50 @@ final class RunPhasesTest {
     }
 
     @Test
+    void runEndsAlthoughAHolderRetriesItsReleaseForEver() {
+        assertVerdict(Verdict.INCONCLUSIVE, """
+                system: central-lock
+                duration: 6s
+                workload: {name: critical-section, clients: 3}
+                faults: [{kill: n2, at: 5s}]
+                checks: [mutual-exclusion]
+                """);
+    }
+
+    @Test
+    void runEndsAlthoughNothingHappensAnyMore() {
+        assertVerdict(Verdict.INCONCLUSIVE, """
+                system: {name: load-balancer, nodes: 1}
+                duration: 6s
+                workload: {name: requests, clients: 1, rate: 20/s}
+                faults: [{stop: n1, at: 5s}, {kill: c1, at: 5500ms}]
+                thresholds: {unavailable: "< 5s"}
+                """);
+    }
+
+    @Test
+    void generousLimitDoesNotFailAHeal() {
+        RunResult result = run("""
+                system: {name: dynamo-kv, nodes: 3}
+                duration: 10s
+                workload: {name: mv-register, clients: 2, think: 50ms, mix: {write: 1}}
+                faults: [{loss: {percent: 100%, peers: all}, at: 3s}]
+                heal: 4s
+                thresholds: {op-latency.p50: "< 20s"}
+                checks: [availability]
+                """, 1);
+
+        assertEquals(List.of(), unpassed(result));
+    }
+
+    @Test
+    void faultThatStartsAfterTheDurationDidNotTakePlace() {
+        RunResult result = run(RAFT + "faults: [{kill: leader, at: 5950ms, for: 1s}, {pause: leader, at: 5960ms, for: 100ms}]", 1);
+
+        assertEquals(List.of("faults-fire"), unpassed(result));
+    }
+
+    @Test
     void lateHealGetsItsTimeToConverge() {
         String text = RAFT.replace("raft-kv", "multi-paxos-kv") + "nemesis: network\nheal: 5s";
 

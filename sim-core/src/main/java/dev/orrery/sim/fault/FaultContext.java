@@ -32,6 +32,9 @@ final class FaultContext {
     /** The virtual time at which the test's load ended, in nanoseconds. A fault that starts later is not part of the test. */
     long testEndedAt = Long.MAX_VALUE;
 
+    /** The advice for such a fault. */
+    String lateFaultFix = "";
+
     FaultContext(Simulation simulation, Newcomers newcomers) {
         this.simulation = simulation;
         this.newcomers = newcomers;

@@ -116,7 +116,7 @@ final class Occurrence {
         return at < context.testEndedAt
                 ? first(absences)
                 : "the test had finished after " + Durations.brief(context.testEndedAt - context.origin)
-                        + ": let its run command continue until the faults have started";
+                        + ": " + context.lateFaultFix;
     }
 
     private static @Nullable String first(List<Supplier<@Nullable String>> reasons) {

@@ -77,6 +77,17 @@ public final class Gauge {
         values[points++] = value;
     }
 
+    /** Takes the state of another gauge. */
+    void copyFrom(Gauge other) {
+        times = other.times.clone();
+        values = other.values.clone();
+        points = other.points;
+        value = other.value;
+        since = other.since;
+        highest = other.highest;
+        area = other.area;
+    }
+
     /** Returns the current value. */
     public long value() {
         return value;

@@ -63,6 +63,16 @@ public final class Metrics {
         histogram.recordValue(Math.min(nanos, HIGHEST_NANOS));
     }
 
+    /** Returns the current values, which later changes do not affect. */
+    @API(status = API.Status.INTERNAL)
+    public Metrics snapshot() {
+        Metrics copy = new Metrics();
+        counters.forEach((key, counter) -> copy.counter(key.name, key.label).add(counter.value()));
+        gauges.forEach((key, gauge) -> copy.gauge(key.name, key.label).copyFrom(gauge));
+        histograms.forEach((key, histogram) -> copy.histograms.put(key, histogram.copy()));
+        return copy;
+    }
+
     /** Returns all counters, ordered by name and label. */
     public SortedMap<Key, Counter> counters() {
         return counters;

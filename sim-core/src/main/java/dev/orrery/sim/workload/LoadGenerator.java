@@ -107,13 +107,20 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
         return !recorder.isOpen() && plan.nextAt() > clients.now();
     }
 
-    /** Returns whether a request that was due before a virtual time in nanoseconds has neither ended nor missed its deadline. */
+    /**
+     * Returns whether a request that was due before a virtual time in nanoseconds has neither ended nor missed its deadline. A sequence
+     * may retry a step for ever, so it is awaited only until a step fails, and for at most that time again.
+     */
     boolean isAwaited(long dueBefore) {
-        long waited = clients.now() - Math.max(dueBefore, waitsFrom);
-        if (recorder.isOpen() || isSequence) {
-            return arrivedAt < dueBefore && waitsFrom >= 0 && waited <= clients.timeoutNanos();
+        long now = clients.now();
+        if (!recorder.isOpen() && !isSequence) {
+            return nextDueAt() < dueBefore && now - dueBefore <= clients.timeoutNanos();
         }
-        return nextDueAt() < dueBefore && clients.now() - dueBefore <= clients.timeoutNanos();
+        boolean goesOn = !isSequence || (lastUnsuccessful == null && pace.intendedAt() - dueBefore <= dueBefore + clients.timeoutNanos());
+        return arrivedAt < dueBefore
+                && goesOn
+                && waitsFrom >= 0
+                && now - Math.max(dueBefore, waitsFrom) <= clients.timeoutNanos();
     }
 
     /** Returns whether the client has an operation in progress, or will invoke another. */

@@ -83,7 +83,7 @@ final class CorpusTest {
     @Test
     void savedCaseDescribesItsOperations() throws Exception {
         assertEquals(
-                List.of("c2/1, # 5ms read of key 0"),
+                List.of("c1/1, # 0s read of key 0"),
                 saved("overtaking")
                         .lines()
                         .filter(line -> line.contains(", # "))

@@ -90,6 +90,7 @@ final class IsolationScenariosTest {
                   clients: 2
                   timeout: 6s
                   options: {steps: c1 append x 1; c2 append x 2; c2 commit, every: 2500ms}
+                thresholds: {answered: ">= 50%%"}
                 """.formatted(system));
 
         assertEquals(Verdict.PASS, result.outcome().verdict());

@@ -155,7 +155,7 @@ final class Records {
                         ClusterHooks.DEFAULTS,
                         (from, to) -> null),
                 new ProgramRecord(new ProgramOutput(), List.of(), null, List.of()),
-                new Course.OfWorkload(Map.of(), List.of(), List.of(), List.of())));
+                new Course.OfWorkload(Map.of(), List.of(), List.of(), List.of(), null)));
     }
 
     JudgedRun judged() {

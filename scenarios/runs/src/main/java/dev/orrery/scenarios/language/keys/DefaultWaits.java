@@ -17,10 +17,10 @@ final class DefaultWaits {
 
     private DefaultWaits() {}
 
-    /** Returns the nanoseconds that a heal allows. A failover can start a timer again, and another timer can follow. */
-    static long convergeWithin(SystemSpec system) {
+    /** Returns the nanoseconds that a heal allows. A failover can start a timer again, and a client may first wait for a lost request. */
+    static long convergeWithin(SystemSpec system, WorkloadSpec workload) {
         long timer = system.longestDuration(option -> option.name().matches(FAILOVER_TIMERS));
-        return Math.max(HealKeys.CONVERGE_NANOS, repeated(timer, 3));
+        return Math.max(HealKeys.CONVERGE_NANOS, Math.max(repeated(timer, 3), repeated(workload.timeout(), 2)));
     }
 
     /** Returns the clients' timeout in nanoseconds, which is at least the workload's own default. */

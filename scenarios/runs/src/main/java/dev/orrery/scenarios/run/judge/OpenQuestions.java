@@ -18,27 +18,35 @@ import java.util.stream.Stream;
 
 /** The checks and thresholds that cannot decide yet, and for which a run has to continue. */
 public final class OpenQuestions {
-    /** The time after its duration in which a run waits for a value whose verdict is certain. */
-    private static final long EXACT_VALUE_NANOS = 30_000_000_000L;
+    /** The time after its duration in which a run follows a limited value under the same faults. */
+    private static final long FOLLOWED_NANOS = 30_000_000_000L;
 
     private OpenQuestions() {}
 
     /** Returns how a run has to continue, given the run so far. */
     public static Continuation need(MeasuredRun run) {
         PlayedRun played = run.played();
-        if (mayStartOutage(run) || played.scenario().thresholds().stream().anyMatch(limit -> isOpen(limit, run))) {
+        List<Threshold> unfinished = played.scenario().thresholds().stream()
+                .filter(limit -> run.metrics().withZones(limit.metric()).stream().anyMatch(run.metrics()::isUnfinished))
+                .toList();
+        if (played.endedAt() - played.measuredUntil() < FOLLOWED_NANOS
+                && (mayStartOutage(run) || unfinished.stream().anyMatch(limit -> !limit.expectsHarm()))) {
             return Continuation.RUN_ON;
         }
-        if (!WorkloadJudge.hasWorked(played) || RecoveryTime.of(played).isLongOver()) {
-            return Continuation.NONE;
-        }
-        Verdicts verdicts = new Verdicts(played, Progress.NONE);
+        boolean isOpen = unfinished.stream()
+                        .anyMatch(limit -> ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
+                || (WorkloadJudge.hasWorked(played) && hasOpenCheck(run));
+        return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
+    }
+
+    /** Returns whether the system has yet to recover, although it has missed no deadline. */
+    private static boolean hasOpenCheck(MeasuredRun run) {
+        Verdicts verdicts = new Verdicts(run.played(), Progress.NONE);
         List<Verdict> outcomes = checksWithDeadlines(run).stream()
                 .map(check -> verdicts.of(check.name(), check).verdict())
                 .toList();
-        boolean isOpen = !outcomes.contains(Verdict.FAIL)
+        return !outcomes.contains(Verdict.FAIL)
                 && (outcomes.contains(Verdict.INCONCLUSIVE) || new FinalState(run).isOpen());
-        return isOpen ? Continuation.SETTLING : Continuation.NONE;
     }
 
     /** Returns whether the last requests of all clients or of a zone failed, but too recently to show whether an outage has started. */
@@ -67,15 +75,4 @@ public final class OpenQuestions {
         return checks;
     }
 
-    /** Returns whether a value is still growing. Once its verdict is certain, the run waits only for some time for the exact value. */
-    private static boolean isOpen(Threshold limit, MeasuredRun run) {
-        if (run.metrics().withZones(limit.metric()).stream().noneMatch(run.metrics()::isUnfinished)) {
-            return false;
-        }
-        PlayedRun played = run.played();
-        return switch (ThresholdCheck.of(limit, run).threshold().verdict()) {
-            case INCONCLUSIVE -> true;
-            case PASS, FAIL -> !limit.expectsHarm() && played.endedAt() - played.measuredUntil() < EXACT_VALUE_NANOS;
-        };
-    }
 }

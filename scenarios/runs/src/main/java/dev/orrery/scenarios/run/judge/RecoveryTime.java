@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.judge;
 
+import dev.orrery.sim.request.Request;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.run.play.PlayedRun;
@@ -9,12 +10,13 @@ import dev.orrery.sim.fault.Heal;
 /**
  * The time that a system gets to recover from its faults. Times are in virtual nanoseconds.
  *
- * @param from the time at which a fault last started or ended; the end of the run while a temporary fault is active
+ * @param from the time at which a fault last started or ended, or the last request from before then did; the end of the run while a
+ *     temporary fault is active
  * @param length the time after that in which the system must work again
  * @param endedAt the end of the run so far
  */
 record RecoveryTime(long from, long length, long endedAt) {
-    /** The shortest time, which outlasts the default timers of the built-in systems. */
+    /** The shortest time, which outlasts the default leases and failure detectors of the built-in systems. */
     private static final long MIN_NANOS = 30_000_000_000L;
 
     /** The multiple of a timer by which it may delay the recovery, as a lease does that a new leader starts again. */
@@ -28,6 +30,13 @@ record RecoveryTime(long from, long length, long endedAt) {
         for (ExecutedFault fault : played.faults().effective()) {
             boolean willEnd = heal == null && fault.until() == ExecutedFault.NEVER && fault.isTemporary();
             from = Math.max(from, willEnd ? played.endedAt() : Math.max(fault.at(), fault.until()));
+        }
+        // A client rightly waits for a request that a fault has swallowed. A standby has a longer timeout, and is meant to wait.
+        long lastFault = from;
+        for (Request request : played.clients().ledger().all()) {
+            if (request.wasSent() && request.sentAt() <= lastFault && request.timeout() <= scenario.workload().timeout()) {
+                from = Math.max(from, request.endedAt());
+            }
         }
         SystemSpec system = scenario.system();
         long timer = Math.min(Scenario.MAX_DURATION, system.longestDuration(system.options()::isChosen));

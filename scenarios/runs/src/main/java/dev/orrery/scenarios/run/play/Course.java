@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.play;
 
+import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.BrokenInvariant;
 import dev.orrery.sim.Violation;
 import dev.orrery.sim.check.Disagreement;
@@ -15,12 +16,14 @@ public sealed interface Course permits Course.OfWorkload, Course.OfScript, Servi
      *
      * @param invariants the invariants by the names of their checks
      * @param disagreements the differences between the healed replicas at the end; empty unless they have to converge
+     * @param ownMetrics the metrics of a user's system at the scenario's duration; null unless the run continued after it
      */
     record OfWorkload(
             Map<String, Invariant> invariants,
             List<Violation> violations,
             List<BrokenInvariant> brokenInvariants,
-            List<Disagreement> disagreements)
+            List<Disagreement> disagreements,
+ @Nullable Metrics ownMetrics)
             implements Course {}
 
     /**

@@ -327,7 +327,7 @@ final class ServiceRun implements RunKind, Observer {
             fail(StandingCheck.TEST, "the " + command + " command exited with " + CrashRule.status(exit), exit);
         } else if (command.equals("run")) {
             ranUntil = exit.at();
-            faults.endTest(ranUntil);
+            faults.endTest(ranUntil, "let its run command continue until the faults have started");
             hasTestPassed = system.test().verify() == null;
         }
     }
