@@ -26,16 +26,17 @@ public final class OpenQuestions {
     /** Returns how a run has to continue, given the run so far. */
     public static Continuation need(MeasuredRun run) {
         PlayedRun played = run.played();
+        boolean hasWorked = WorkloadJudge.hasWorked(played);
         List<Threshold> unfinished = played.scenario().thresholds().stream()
                 .filter(limit -> run.metrics().withZones(limit.metric()).stream().anyMatch(run.metrics()::isUnfinished))
                 .toList();
         if (played.endedAt() - played.measuredUntil() < FOLLOWED_NANOS
-                && (mayStartOutage(run) || unfinished.stream().anyMatch(limit -> !limit.expectsHarm()))) {
+                && ((hasWorked && mayStartOutage(run)) || unfinished.stream().anyMatch(limit -> !limit.expectsHarm()))) {
             return Continuation.RUN_ON;
         }
         boolean isOpen = unfinished.stream()
                         .anyMatch(limit -> ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
-                || (WorkloadJudge.hasWorked(played) && hasOpenCheck(run));
+                || (hasWorked && hasOpenCheck(run));
         return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
     }
 
