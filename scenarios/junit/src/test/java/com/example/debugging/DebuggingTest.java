@@ -42,9 +42,14 @@ final class DebuggingTest {
                 failure);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"slow", "rarer"})
-    void caseStillFailsAfterAnEditThatOnlyHidesTheBug(String edit) {
+    @Test
+    void slowerResponsesDoNotHideTheBugFromItsCase() {
+        assertEquals(AssertionError.class, regression("slow", 0).thrown().orElseThrow().getClass());
+    }
+
+    @Test
+    void caseStillFailsAfterAnEditThatOnlyHidesTheBug() {
+        String edit = "rarer";
         assertFalse(
                 regression(edit, 0).thrown().orElse(null) instanceof AssertionError, "the case alone misses the bug");
         assertEquals(

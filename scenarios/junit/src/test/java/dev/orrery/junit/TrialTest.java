@@ -34,9 +34,9 @@ final class TrialTest {
                 seed: 0x7
                 duration: 14s
                 network: {latency: {distribution: lognormal, median: 2ms, p99: 20ms}}
-                workload: {name: register, clients: 2, rate: 100/s, mix: {read: 50, write: 50}}
+                workload: {name: register, clients: 2, rate: 100/s, timeout: 1s, mix: {read: 50, write: 50}}
                 nemesis: network
-                heal: {at: 7s, core: all}
+                heal: {at: 7s, core: all, converge-within: 5s}
                 """, trial().toYaml());
     }
 

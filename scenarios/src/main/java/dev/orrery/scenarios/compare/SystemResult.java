@@ -29,7 +29,7 @@ public record SystemResult(
     public static SystemResult of(FinishedRun run) {
         RunResult result = run.result();
         String system = result.system().name();
-        long duration = result.extent().virtualNanos();
+        long duration = run.measured().played().measuredUntil();
         VariantCurves curves = new VariantCurves(0, duration);
         curves.add(run.measured().requests().ledger());
         Line throughput = curves.throughput(system);

@@ -84,6 +84,18 @@ public final class CpuUsage {
         windowNanos *= 2;
     }
 
+    /** Returns the usage so far, which later changes do not affect. */
+    public CpuUsage snapshot() {
+        CpuUsage copy = new CpuUsage(cores);
+        System.arraycopy(busyNanos, 0, copy.busyNanos, 0, MAX_WINDOWS);
+        System.arraycopy(longestQueues, 0, copy.longestQueues, 0, MAX_WINDOWS);
+        copy.windowNanos = windowNanos;
+        copy.since = since;
+        copy.handled = handled;
+        copy.lost = lost;
+        return copy;
+    }
+
     /** Returns the number of cores. */
     public int cores() {
         return cores;

@@ -141,7 +141,7 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
     private String text(List<TimedRequest> listed) {
         List<String> text = new ArrayList<>();
         text.add("# Written by orrery balance --simulate. Edit this file, and start it with orrery run.");
-        text.addAll(List.of("name: balance", "seed: " + seed, "duration: " + shortDuration()));
+        text.addAll(List.of("name: balance", "seed: " + seed, "duration: " + shortDuration(), "warm-up: 0s"));
         text.addAll(List.of("system:", "  name: load-balancer", "  nodes:   # a core processes one request at a time"));
         nodes(servers).forEach(node -> text.add("    - " + node));
         text.addAll(List.of("  options:", "    servers:   # in the order of the nodes"));

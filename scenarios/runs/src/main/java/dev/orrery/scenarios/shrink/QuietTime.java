@@ -17,8 +17,9 @@ import java.util.Optional;
  * @param afterFaults the nanoseconds since a fault last started or ended
  * @param afterRequests the nanoseconds since the last invocation
  * @param unfinished the kinds of the faults that lasted until the end
+ * @param isOfHistory whether the check sees only the history, so that these times end with its last event
  */
-record QuietTime(long afterFaults, long afterRequests, List<String> unfinished) {
+record QuietTime(long afterFaults, long afterRequests, List<String> unfinished, boolean isOfHistory) {
 
     /** Returns the quiet time that a failure may need; empty if it needs none. */
     static Optional<QuietTime> neededBy(FinishedRun failed, Scenario scenario, String check) {
@@ -29,12 +30,14 @@ record QuietTime(long afterFaults, long afterRequests, List<String> unfinished) 
         }
         // The faults of another seed may last until the heal.
         Heal heal = scenario.faults().heal();
-        QuietTime had = of(failed);
+        boolean isOfHistory = scenario.checks().stream().anyMatch(each -> each.name().equals(check) && each instanceof Check.OnHistory);
+        QuietTime had = of(failed, isOfHistory);
         long afterHeal = heal == null ? had.afterFaults : scenario.duration() - heal.at();
         return Optional.of(new QuietTime(
                 Math.min(had.afterFaults, afterHeal),
                 Math.min(had.afterRequests, heal == null ? had.afterRequests : afterHeal),
-                had.unfinished));
+                had.unfinished,
+ isOfHistory));
     }
 
     /** Returns whether the user wrote the check with the given name. */
@@ -49,8 +52,8 @@ record QuietTime(long afterFaults, long afterRequests, List<String> unfinished) 
         return !Project.of(code.getClass().getName()).isOrrery();
     }
 
-    private static QuietTime of(FinishedRun run) {
-        long end = run.result().extent().virtualNanos();
+    private static QuietTime of(FinishedRun run, boolean isOfHistory) {
+ long end = isOfHistory ? run.history().lastAt() : run.result().extent().virtualNanos();
         List<ExecutedFault> faults = run.effectiveFaults();
         return new QuietTime(
                 end
@@ -63,13 +66,13 @@ record QuietTime(long afterFaults, long afterRequests, List<String> unfinished) 
                                 .reduce(0, Math::max),
                 faults.stream()
                         .filter(fault -> fault.until() == ExecutedFault.NEVER)
-                        .map(fault -> fault.planned().fault().kind())
-                        .toList());
+                        .map(fault -> fault.planned().fault().kind()).toList(),
+ isOfHistory);
     }
 
     /** Returns whether another run is at least as quiet. */
     boolean isKeptBy(FinishedRun run) {
-        QuietTime other = of(run);
+        QuietTime other = of(run, isOfHistory);
         return other.afterFaults >= afterFaults
                 && other.afterRequests >= afterRequests
                 && unfinished.containsAll(other.unfinished);

@@ -24,7 +24,7 @@ final class BalancerPoolTest {
                 duration: 11990ms
                 warm-up: 6s
                 cpu: {service-time: 1ms}
-                workload: {name: requests, clients: 30, rate: 20/s, keys: 1000}
+                workload: {name: requests, clients: 30, rate: 20/s, keys: 1000, timeout: 1s}
                 faults: [%s]
                 thresholds: {balance.requests: "< 9x"}
                 """.formatted(options, faults));

@@ -63,13 +63,13 @@ final class CutShortLatencyTest {
                 .get(0)
                 .value());
 
-        assertNotEquals(Verdict.PASS, verdict(pool(load, "6s", limit + "< " + Durations.format(truth * 97 / 100))));
+        assertEquals(Verdict.FAIL, verdict(pool(load, "6s", limit + "< " + Durations.format(truth * 97 / 100))));
         assertEquals(Verdict.PASS, verdict(pool(load, "6s", limit + "< " + Durations.format(truth * 105 / 100))));
     }
 
     /** With seed 1, n2 still has a queue of ten seconds when n1 serves requests again. */
     @ParameterizedTest
-    @CsvSource({"9s, INCONCLUSIVE", "12s, PASS"})
+    @CsvSource({"9s, FAIL", "25s, PASS"})
     void idleServerDoesNotShortenAnotherServersQueue(String limit, Verdict expected) {
         assertEquals(expected, verdict(run("""
                 name: pool
@@ -84,13 +84,13 @@ final class CutShortLatencyTest {
 
     @Test
     void queuedRequestsThatWillTimeOutAreNotAnswered() {
-        assertEquals(Verdict.INCONCLUSIVE, verdict(pool("rate: 240/s, timeout: 1100ms", "6s", "answered: '>= 99%'")));
+        assertEquals(Verdict.FAIL, verdict(pool("rate: 240/s, timeout: 1100ms", "6s", "answered: '>= 99%'")));
     }
 
     @Test
-    void percentilesOfAGrowingQueueAreLowerBounds() {
+    void percentilesOfAGrowingQueueAreExact() {
         RunResult result = pool("rate: 240/s, timeout: 10s", "6s", "");
-        assertTrue(isLowerBound(result, latency(result).p50()));
+        assertFalse(isLowerBound(result, latency(result).p99()));
     }
 
     @ParameterizedTest
@@ -123,7 +123,7 @@ final class CutShortLatencyTest {
                 name: pool
                 system: {name: dynamo-kv, nodes: {count: 6, zones: [a, b, c]}}
                 duration: 20s
-                workload: {name: mv-register, rate: 100/s, keys: 200}
+                workload: {name: mv-register, rate: 100/s, keys: 200, driver: {attempt-timeout: 500ms}}
                 faults: [{kill: {target: {zone: a}, restart-after: 8s}, at: 5s}]
                 thresholds: {op-latency.%s: < 600ms}
                 """.formatted(statistic))));

@@ -74,7 +74,7 @@ class DueRequestsTest {
                 "answered: '>= 100%', unknown: '<= 0%', failed: '<= 0%', op-latency.max: '< 50ms'");
 
         assertEquals(List.of(PASS, PASS, PASS, PASS), verdicts(result));
-        assertTrue(result.requests().counts().inProgress() > 0);
+        assertEquals(0, result.requests().counts().inProgress());
     }
 
     @ParameterizedTest
@@ -102,32 +102,27 @@ class DueRequestsTest {
     @ParameterizedTest
     @ValueSource(longs = {5_500, 9_500, 20_000})
     void stalledServerAgreesWithAQueueModel(long resumesAt) {
-        RequestFigures requests = run(
-                        "raft-kv, nodes: 1, options: {reads: read-index, client-retry: 5s}",
+        RunResult result = run(
+"raft-kv, nodes: 1, options: {reads: read-index, client-retry: 5s}",
                         "register, clients: 1, rate: 100/s, mix: {read: 1}",
                         "{pause: {node: n1}, at: 3005ms, for: " + (resumesAt - 3_005) + "ms}",
-                        "")
-                .result()
-                .requests();
-
-        List<Long> waits = new ArrayList<>();
+                        "").result();
+ RequestFigures requests = result.requests();
+ long end = result.extent().virtualNanos() / MILLI;
+ List<Long> waits = new ArrayList<>();
         Map<String, Long> counts = new TreeMap<>();
         long free = 0;
         for (long due = 1_000; due < 10_000; due += 10) {
             long sent = Math.max(due, free);
             long response = (sent < 3_005 ? sent + 1 : Math.max(sent + 1, resumesAt)) + 1;
             free = Math.min(response, sent + 1_000);
-            long waited = Math.min(free, 10_000) - due;
+            long waited = Math.min(free, end) - due;
             String outcome = free < response ? "failed" : waited > 1_000 ? "late" : "ok";
-            if (free > 10_000) {
-                outcome = waited <= 1_000 && resumesAt < 10_000
-                        ? "in progress"
-                        : sent > 10_000 ? "never sent" : "unknown";
-            }
+            if (free > end) {
+ outcome = sent > end ? "never sent" : "unknown";
+ }
             counts.merge(outcome, 1L, Long::sum);
-            if (!outcome.equals("in progress")) {
-                waits.add(waited * MILLI);
-            }
+            waits.add(waited * MILLI);
         }
         waits.sort(null);
         int n = waits.size();
@@ -186,7 +181,7 @@ class DueRequestsTest {
         assertTrue(run.requests().ledger().due().size() < 101_000);
         assertEquals(4_500_000_000L, run.result().requests().counts().due());
         assertEquals(
-                4.5 * SECOND, (double) run.result().requests().latency().get(0).p50(), MILLI);
+                run.result().extent().virtualNanos() - 5.5 * SECOND, (double) run.result().requests().latency().get(0).p50(), MILLI);
     }
 
     @Test
@@ -200,13 +195,13 @@ class DueRequestsTest {
 
     @Test
     void longTimeoutDoesNotHideADeadCluster() {
-        assertEquals(List.of(INCONCLUSIVE, INCONCLUSIVE, FAIL), verdicts(raft("rate: 100/s, timeout: 1m", DEAD, SLO)));
+        assertEquals(List.of(FAIL, FAIL, FAIL), verdicts(raft("rate: 100/s, timeout: 1m", DEAD, SLO)));
     }
 
     @Test
     void shortTimeoutDoesNotMeetALongerLimit() {
         assertEquals(
-                List.of(INCONCLUSIVE), verdicts(raft("rate: 100/s, clients: 200", DEAD, "op-latency.p99: '< 2s'")));
+                List.of(INCONCLUSIVE), verdicts(raft("rate: 100/s, clients: 200, timeout: 1s", DEAD, "op-latency.p99: '< 2s'")));
     }
 
     @Test
@@ -275,11 +270,7 @@ class DueRequestsTest {
     @Test
     void windowThatIsShorterThanItsLimitDoesNotPassAnOutage() {
         assertEquals(
-                List.of(PASS, INCONCLUSIVE),
-                verdicts(raft(
-                        "rate: 100/s",
-                        DEAD,
-                        "unavailable: [{limit: '< 3s', until: 3s}, {limit: '< 3s', from: 6s, until: 8s}]")));
+                List.of(PASS, FAIL), verdicts(raft( "rate: 100/s", DEAD, "unavailable: [{limit: '< 3s', until: 3s}, {limit: '< 3s', from: 6s, until: 8s}]")));
     }
 
     @ParameterizedTest
@@ -328,7 +319,7 @@ class DueRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', INCONCLUSIVE", "', for: 1s', PASS"})
+    @CsvSource({"'', FAIL", "', for: 1s', PASS", "', for: 2500ms', PASS"})
     void outageMustEndToMeetItsLimit(String restart, Verdict expected) {
         assertEquals(
                 List.of(expected),
@@ -383,7 +374,7 @@ class DueRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1us, FAIL", "1s, INCONCLUSIVE", "5s, INCONCLUSIVE"})
+    @CsvSource({"1us, FAIL", "1s, FAIL", "5s, PASS"})
     void timeoutsDoNotLowerTheMeanBelowItsLimit(String limit, Verdict expected) {
         assertEquals(List.of(expected), verdicts(holderKilled("5s", "acquire-latency.mean: '< " + limit + "'")));
     }
@@ -423,16 +414,17 @@ class DueRequestsTest {
                         .label());
     }
 
-    /** The holder works until the given length is over, and then waits for the dead resource until the run ends at 10 s. */
+    /** The holder works until the given length is over, and then waits for the dead resource until the run ends. */
     @ParameterizedTest
-    @CsvSource({"6, 4", "9, 1", "11, 0"})
-    void outageOfAResourceStartsWhenTheWorkEnds(int length, double seconds) {
+    @CsvSource({"6, true", "9, true", "11, false"})
+    void outageOfAResourceStartsWhenTheWorkEnds(int length, boolean startsInTime) {
         FinishedRun run = run(
                 "central-lock",
                 "critical-section, clients: 2, think: 0s, timeout: 20s, options: {length: " + length + "s}",
                 "{kill: resource, at: 5s}",
                 "");
-        assertEquals(seconds * SECOND, (double) run.requests().longestOutage(), 10.0 * MILLI);
+        long expected = startsInTime ? run.result().extent().virtualNanos() - length * SECOND : 0;
+        assertEquals((double) expected, (double) run.requests().longestOutage(), 10.0 * MILLI);
     }
 
     @ParameterizedTest
@@ -450,10 +442,7 @@ class DueRequestsTest {
 
     @Test
     void stallsAreListedAlthoughTheyRaiseTheMedian() {
-        assertEquals(
-                4,
-                raft(
-                                "clients: 100, rate: 20/s, timeout: 5s",
+        assertEquals( 5, raft( "clients: 100, rate: 20/s, timeout: 5s",
                                 "{disk-stall: {target: all}, every: 1900ms, for: 1800ms}",
                                 "")
                         .outages()
@@ -461,23 +450,22 @@ class DueRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10s, INCONCLUSIVE", "1s, PASS"})
-    void outageAtTheEndIsInconclusiveWithALongTimeout(String downtime, Verdict expected) {
+    @CsvSource({"10s, FAIL", "1s, PASS"})
+    void outageAtTheEndCountsWithALongTimeout(String downtime, Verdict expected) {
         assertEquals(
                 List.of(expected),
                 verdicts(raft("timeout: 10s", "{kill: all, at: 7s, for: " + downtime + "}", "unavailable: '< 5s'")));
     }
 
     @ParameterizedTest
-    @CsvSource({"9700ms, INCONCLUSIVE", "6s, PASS"})
-    void earlierTakeoverDoesNotHideAnUnfinishedTakeover(String second, Verdict expected) {
+    @CsvSource({"3s, PASS", "1s, FAIL"})
+    void takeoverAtTheEndCountsUntilItsSuccessor(String limit, Verdict expected) {
         assertEquals(
                 List.of(expected),
                 verdicts(run(
                                 "central-lock, options: {lease: 2s}",
                                 "leader-election",
-                                "{kill: holder, at: 2s}, {kill: holder, at: " + second + "}",
-                                "takeover: '< 3s'")
+                                "{kill: holder, at: 9700ms}", "takeover: '< " + limit + "'")
                         .result()));
     }
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class PartialOutagesTest {
     private static final long SECOND = 1_000_000_000;
     private static final String POOL =
-            "system: {name: load-balancer, nodes: 4, options: {%s}}\nworkload: {name: requests, rate: %d/s}\n";
+            "system: {name: load-balancer, nodes: 4, options: {%s}}\nworkload: {name: requests, rate: %d/s, timeout: 1s}\n";
     private static final String RING =
             "system: {name: dynamo-kv, nodes: 6, options: {%s}}\nworkload: {name: mv-register, keys: 1000, rate: %d/s}\n";
     private static final String CPU = "cpu: {cores: 1, service-time: 10ms}\n";

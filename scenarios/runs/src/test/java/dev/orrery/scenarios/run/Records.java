@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run;
 
+import dev.orrery.scenarios.run.play.Usage;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.judge.JudgedRun;
@@ -149,13 +150,12 @@ final class Records {
                         scenario.system().servers(),
                         List.of(),
                         List.of(),
-                        Map.of(),
-                        Set.of(),
-                        new Metrics(),
+                        new Usage(Map.of(), new Metrics()),
+ Set.of(), new Metrics(),
                         ClusterHooks.DEFAULTS,
                         (from, to) -> null),
                 new ProgramRecord(new ProgramOutput(), List.of(), null, List.of()),
-                new Course.OfWorkload(Map.of(), List.of(), List.of(), List.of(), null)));
+                new Course.OfWorkload(Map.of(), List.of(), List.of(), List.of())));
     }
 
     JudgedRun judged() {

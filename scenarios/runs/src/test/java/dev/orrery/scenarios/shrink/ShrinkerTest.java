@@ -48,12 +48,12 @@ final class ShrinkerTest {
         assertEquals(
                 """
                 name: brittle-all-of-it-shrunk
-                system: {name: brittle, nodes: 3, options: {flaw: all-of-it}}
+                system: {name: brittle, nodes: [n2, n3], options: {flaw: all-of-it}}
                 seed: 0x7
                 duration: 62ms
-                workload: {name: register, clients: 2, rate: 100/s, only: [c2/1, c1/1, c1/2], keys: {count: 1}, mix: {read: 1}}
+                workload: {name: register, clients: 2, rate: 100/s, only: [c2/1, c1/1, c1/2], timeout: 1s, keys: {count: 1}, mix: {read: 1}}
                 faults:
-                  - kill: {target: {nodes: [n2]}}
+                  - kill: {target: {nodes: [n2]}, restart-after: 1ms}
                     at: 1ms
                   - kill: {target: {nodes: [n3]}}
                     at: 1ms

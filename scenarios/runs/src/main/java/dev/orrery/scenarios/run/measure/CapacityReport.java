@@ -49,7 +49,7 @@ public final class CapacityReport {
         this.played = played;
         scenario = played.scenario();
         overloads = new Overloads(played);
-        played.system().cpus().forEach((node, usage) -> servers.add(new Server(node, usage)));
+        played.system().usage().cpus().forEach((node, usage) -> servers.add(new Server(node, usage)));
         servers.sort(Comparator.comparingLong(
                 (Server server) -> -server.usage().busyNanos() / server.usage().cores()));
         if (!servers.isEmpty()) {
@@ -94,7 +94,7 @@ public final class CapacityReport {
         return new ServerLoad(
                 server.node().name(),
                 usage.cores(),
-                Overloads.percent(usage.busyNanos(), played.endedAt() * usage.cores()),
+                Overloads.percent(usage.busyNanos(), played.measuredUntil() * usage.cores()),
                 usage.longestQueue(),
                 usage.handledMessages(),
                 usage.lostMessages());

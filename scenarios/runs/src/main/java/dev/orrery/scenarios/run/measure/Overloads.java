@@ -21,9 +21,9 @@ record Overloads(PlayedRun played) {
     String inRun() {
         List<String> names = new ArrayList<>();
         int queue = 0;
-        for (Map.Entry<NodeId, CpuUsage> server : played.system().cpus().entrySet()) {
+        for (Map.Entry<NodeId, CpuUsage> server : played.system().usage().cpus().entrySet()) {
             CpuUsage usage = server.getValue();
-            if (100 * full(usage) >= OVERLOADED_PERCENT * played.endedAt()) {
+            if (100 * full(usage) >= OVERLOADED_PERCENT * played.measuredUntil()) {
                 names.add(server.getKey().name());
                 queue = Math.max(queue, usage.longestQueue());
             }
@@ -39,12 +39,12 @@ record Overloads(PlayedRun played) {
         long width = usage.windowNanos();
         return IntStream.range(0, usage.windows())
                 .filter(i -> usage.longestQueue(i) > 1 && busyPercent(usage, i) >= FULL_PERCENT)
-                .mapToLong(i -> Math.min(width, played.endedAt() - i * width))
+                .mapToLong(i -> Math.min(width, played.measuredUntil() - i * width))
                 .sum();
     }
 
     int busyPercent(CpuUsage usage, int window) {
-        long length = Math.min(usage.windowNanos(), played.endedAt() - window * usage.windowNanos());
+        long length = Math.min(usage.windowNanos(), played.measuredUntil() - window * usage.windowNanos());
         return percent(usage.busyNanos(window), length * usage.cores());
     }
 

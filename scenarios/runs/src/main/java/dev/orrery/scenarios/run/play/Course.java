@@ -16,14 +16,12 @@ public sealed interface Course permits Course.OfWorkload, Course.OfScript, Servi
      *
      * @param invariants the invariants by the names of their checks
      * @param disagreements the differences between the healed replicas at the end; empty unless they have to converge
-     * @param ownMetrics the metrics of a user's system at the scenario's duration; null unless the run continued after it
      */
     record OfWorkload(
             Map<String, Invariant> invariants,
             List<Violation> violations,
             List<BrokenInvariant> brokenInvariants,
-            List<Disagreement> disagreements,
- @Nullable Metrics ownMetrics)
+            List<Disagreement> disagreements)
             implements Course {}
 
     /**

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * @param nodes the nodes that the result lists as the system
  * @param down the nodes that were not running at the end
  * @param participatingServices the services through which the protocol runs, such as a proxy
- * @param cpus the usage of each server that has a CPU model
+ * @param usage the totals until the scenario's duration
  * @param unseenKinds the message types of the CPU model that no server received
  * @param hooks the answers of the ended cluster
  */
@@ -27,21 +27,19 @@ public record SystemRecord(
         List<NodeId> nodes,
         List<NodeId> down,
         List<NodeId> participatingServices,
-        Map<NodeId, CpuUsage> cpus,
-        Set<String> unseenKinds,
+        Usage usage,
+ Set<String> unseenKinds,
         Metrics metrics,
         ClusterHooks hooks,
         StallReason stallReason) {
     static SystemRecord of(RunSetup setup, RunKind kind) {
         Simulation simulation = setup.simulation();
         Cluster cluster = setup.cluster();
-        Map<NodeId, CpuUsage> cpus = new LinkedHashMap<>();
+        
         Set<String> unseen = new TreeSet<>();
         setup.scenario().cpu().ifPresent(cpu -> unseen.addAll(cpu.kinds().keySet()));
         for (NodeId node : simulation.nodes()) {
-            CpuUsage usage = simulation.cpuUsage(node);
-            if (usage != null) {
-                cpus.put(node, usage);
+            if (simulation.hasCpu(node)) {
                 unseen.retainAll(simulation.unseenKinds(node));
             }
         }
@@ -54,8 +52,8 @@ public record SystemRecord(
                 simulation.nodes().stream()
                         .filter(node -> services.contains(node.name()) && cluster.takesPart(node))
                         .toList(),
-                cpus,
-                unseen,
+                kind.usage().orElseGet(() -> Usage.of(setup)),
+ unseen,
                 simulation.metrics(),
                 setup.hooks(),
                 cluster.stallReason());
