@@ -1,5 +1,6 @@
 package dev.orrery.reports.series;
 
+import java.util.Objects;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.Csv;
 import dev.orrery.reports.plot.Hue;
@@ -41,22 +42,22 @@ public final class HistoryPlots {
     private final long warmUp;
     private final List<Spectrum> spectra;
 
-    private HistoryPlots(History history, Axis time, long end, long measured) {
+    private HistoryPlots(History history, Axis time, long end, long measured, long until) {
         this.history = history;
         this.time = time;
         this.end = end;
         latencies = Latencies.of(history);
         windows = latencies.windows(end);
-        warmUp = latencies.startOfLast(measured);
-        spectra = Spectrum.of(history, warmUp);
+        warmUp = latencies.startOfLast(measured, until);
+        spectra = Spectrum.of(history, warmUp, until);
     }
 
     /** Returns the charts of a history, with the faults of a period that starts at 0. */
     public static HistoryPlots of(History history, TimeFrame frame) {
-        return new HistoryPlots(history, Axis.time("time", frame), frame.end(), Long.MAX_VALUE);
+        return new HistoryPlots(history, Axis.time("time", frame), frame.end(), Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
-    /** Returns the charts of a run. Like the run's result, the percentiles exclude the warm-up. */
+    /** Returns the charts of a run. Like the run's result, the percentiles exclude the warm-up and the time after the duration. */
     public static HistoryPlots of(SavedRun run) {
         long measured = run.result().latency().stream()
                 .filter(latency -> latency.f().equals(LatencyFigures.ALL))
@@ -64,7 +65,8 @@ public final class HistoryPlots {
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         return new HistoryPlots(
-                run.history(), RunTime.axis(run.result()), run.result().extent().virtualNanos(), measured);
+                run.history(), RunTime.axis(run.result()), run.result().extent().virtualNanos(), measured,
+ Objects.requireNonNullElse(run.result().requests().until(), Long.MAX_VALUE));
     }
 
     /** Returns all charts that have data. */

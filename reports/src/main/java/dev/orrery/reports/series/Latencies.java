@@ -45,12 +45,11 @@ public record Latencies(List<Point> points) {
     }
 
     /**
-     * Returns the intended start of the earliest of the last {@code count} successful operations, or 0 if there are no more
-     * than that. A result has only the number of operations after the warm-up, so this recovers the end of the warm-up.
+     * Returns the intended start of the earliest of the last {@code count} successful operations before a time, or 0 if there are
+     * no more than that. A result has only the number of operations after the warm-up, so this recovers the end of the warm-up.
      */
-    long startOfLast(long count) {
-        long[] starts = points.stream()
-                .filter(point -> point.outcome() == Outcome.OK)
+    long startOfLast(long count, long until) {
+ long[] starts = points.stream().filter(point -> point.outcome() == Outcome.OK && point.at() < until)
                 .mapToLong(Point::at)
                 .sorted()
                 .toArray();

@@ -42,11 +42,12 @@ public final class Spectrum {
      * Returns the spectrum of each kind of operation that succeeded at least once, in order of name.
      *
      * @param from operations that were due before this time, in nanoseconds, are ignored
+     * @param until so are those that were due from this time on
      */
-    public static List<Spectrum> of(History history, long from) {
+    public static List<Spectrum> of(History history, long from, long until) {
         SortedMap<String, List<Long>> lengths = new TreeMap<>();
         for (Operation operation : history.operations()) {
-            if (operation.outcome() == Outcome.OK && operation.intendedAt() >= from) {
+            if (operation.outcome() == Outcome.OK && operation.intendedAt() >= from && operation.intendedAt() < until) {
                 lengths.computeIfAbsent(operation.f(), f -> new ArrayList<>())
                         .add(operation.completedAt() - operation.intendedAt());
             }

@@ -86,7 +86,7 @@ final class SeriesTest {
         history.ok(history.invoke(0, "read", null, null, 9, 9), 1L, 10);
         history.fail(history.invoke(0, "cas", null, null, 10, 10), "no leader", 99);
 
-        List<Spectrum> spectra = Spectrum.of(history, 0);
+        List<Spectrum> spectra = Spectrum.of(history, 0, Long.MAX_VALUE);
 
         assertEquals(List.of("read", "write"), spectra.stream().map(Spectrum::f).toList());
         List<Spectrum.Point> points = spectra.get(0).points();

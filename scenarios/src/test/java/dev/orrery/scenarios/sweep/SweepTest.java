@@ -196,7 +196,7 @@ final class SweepTest {
     void runsAreCountedByFaultAndByPairOfFaults() throws FolderException {
         // These delays are so short that they hit a request only in some seeds.
         String text = Sweeps.FORGETFUL
-                .replace("1ms..5ms", "1ms..5ms, peers: all")
+                .replace("clock-skew: {by: 5ms}", "delay: {by: 1ms..5ms, peers: all}")
                 .replace("700ms..990ms", "110ms..310ms")
                 .replace("for: 100ms", "for: 3ms");
         Summary summary = new Summary(Sweeps.sweep(text, SEEDS, 1));

@@ -69,7 +69,7 @@ final class CutShortLatencyTest {
 
     /** With seed 1, n2 still has a queue of ten seconds when n1 serves requests again. */
     @ParameterizedTest
-    @CsvSource({"9s, FAIL", "25s, PASS"})
+    @CsvSource({"9s, FAIL", "12s, FAIL"})
     void idleServerDoesNotShortenAnotherServersQueue(String limit, Verdict expected) {
         assertEquals(expected, verdict(run("""
                 name: pool

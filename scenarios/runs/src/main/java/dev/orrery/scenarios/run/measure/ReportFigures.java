@@ -101,7 +101,7 @@ public record ReportFigures(
                 impact,
                 ClientsByZone.of(played, requests),
                 AttemptFigures.of(
-                        history, played.clients().retries(), scenario.fixedWarmUp(), played.measuredUntil(), end),
+                        history, played.clients().retries(), scenario.fixedWarmUp(), end),
                 FaultReport.of(played),
                 messages(played),
                 MetricFigures.of(played.system().metrics(), end),
