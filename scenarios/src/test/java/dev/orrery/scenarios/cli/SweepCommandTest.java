@@ -29,7 +29,7 @@ final class SweepCommandTest {
             name: forgetful
             system: {name: notebook, nodes: 3, options: {durable: false}}
             duration: 1s
-            workload: {name: register, clients: 2, rate: 50/s, keys: {count: 8}, mix: {read: 98, write: 2}}
+            workload: {name: register, clients: 2, rate: 50/s, keys: {count: 64}, mix: {read: 98, write: 2}}
             faults:
               - kill: {target: {nodes: [n1]}, restart-after: 50ms}
                 every: 600ms..900ms

@@ -112,13 +112,11 @@ final class ComparedMetricsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2s, 3700ms, false", "200ms, 3200ms, true", "1800ms, 2800ms, true"})
-    void finalWaitCutsTheOutageShortIfItIsTheLongestOrExceedsTheTimeout(
-            String earlier, String last, boolean isCutShort) {
+    @CsvSource({"2s, 3700ms", "200ms, 3200ms", "1800ms, 2800ms"})
+    void outageThatNeverEndsIsALowerBound(String earlier, String last) {
         String keys =
                 RAFT + ", faults: [{pause: all, at: 600ms, for: %s}, {kill: all, at: %s}]".formatted(earlier, last);
-        assertEquals(
-                isCutShort,
+        assertTrue(
                 named(compare(keys, keys, "1").differences(), "unavailable")
                         .variant()
                         .atLeast(),

@@ -1,5 +1,11 @@
 package dev.orrery.scenarios.compatibility;
 
+import dev.orrery.scenarios.source.ScenarioText;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import java.nio.file.Files;
+import dev.orrery.sim.Progress;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.replay.Replay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,33 +40,37 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
         assertTrue(replay.out().contains("IDENTICAL"), replay::toString);
     }
 
-    /** These runs have minor warnings and two leaders, an incomplete transfer, and a renamed check. */
+/** These runs have minor warnings and two leaders, an incomplete transfer, and a renamed check. */
     @ParameterizedTest
     @ValueSource(strings = {"backlog", "transfer", "replicas"})
-    void migratedResultHasTheValuesOfANewRun(String run) throws Exception {
-        files.run("run", run + ".yaml", "--seed", "1", "--out", "again/");
+    void migratedResultHasTheValuesOfItsReplay(String run) throws Exception {
+        Path folder = files.path("runs/" + run + "/0x1");
+        RunResult stored = SavedRun.result(folder);
+        Path scenario = folder.resolve("scenario.yaml");
+        Subject subject = ScenarioText.parseStored(scenario, Files.readString(scenario), stored.source().version());
 
-        assertEquals(migrated("again/" + run + "/0x1"), migrated("runs/" + run + "/0x1"));
+        Replay.Same replay = assertInstanceOf(Replay.Same.class, Replay.of(stored, subject, Progress.NONE));
+
+        assertEquals(migrated(replay.result()), migrated(stored));
     }
 
     @Test
-    void mergedSweepHasTheVerdictOfANewSweep() {
+    void mergedSweepIsInconclusiveIfAFaultNeverTookPlace() {
         JsonNode merged = json("sweep", "merge", "runs/backlog/sweep/0x0..0x1/part.json", "--out", "merged", "--json");
-        JsonNode again = json("sweep", "backlog.yaml", "--seeds", "2", "--out", "again/", "--json");
+        
 
         assertEquals("faults.2", merged.at("/faultWarnings/0/key").asString());
-        assertEquals(again.get("verdict"), merged.get("verdict"));
+        assertEquals("inconclusive", merged.get("verdict").asString());
     }
 
     @Test
-    void savedCasesFailWithTheSameEvents() {
+    void savedCasesStillFail() {
         assertEquals(
-                List.of("still-fails", "still-fails"),
+                List.of("still-fails", "still-fails-with-other-events"),
                 json("replay", "cases", "--json").get("replays").findValuesAsString("outcome"));
     }
 
-    private List<Object> migrated(String run) throws Exception {
-        RunResult result = SavedRun.result(files.path(run));
+    private static List<Object> migrated(RunResult result) {
         // Version 0.7.0 had no doubts, other words for labels, warnings and leaders, warned about a backlog, and called
         // fewer outages a bound.
         return List.of(

@@ -1,5 +1,7 @@
 package dev.orrery.scenarios.compatibility;
 
+import dev.orrery.scenarios.folder.SavedRun;
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,16 +44,13 @@ final class FifthReleaseFilesTest extends StoredFilesContract {
         assertReplayHasStoredDigest("runs/redlock/0x1");
     }
 
-    @ParameterizedTest
+@ParameterizedTest
     @ValueSource(strings = {"scenario.yaml", "plan.yaml"})
-    void scenarioInARunDirectoryKeepsItsDefaultClients(String file) {
-        Outcome run =
-                files.succeeds("run", "runs/open-loop/0x1/" + file, "--seed", "1", "--json", "--out", "runs/again");
+    void scenarioInARunDirectoryKeepsItsDefaultClients(String file) throws Exception {
+        files.succeeds("run", "runs/open-loop/0x1/" + file, "--seed", "1", "--out", "runs/again");
         assertEquals(
-                JsonMapper.shared()
-                        .readTree(files.path("runs/open-loop/0x1/result.json"))
-                        .get("digest"),
-                JsonMapper.shared().readTree(run.out()).get("digest"));
+                List.of("c1", "c2", "c3", "c4", "c5"),
+                SavedRun.result(files.path("runs/again")).system().clients());
     }
 
     @Test

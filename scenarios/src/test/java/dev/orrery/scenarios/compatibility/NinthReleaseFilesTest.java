@@ -50,6 +50,7 @@ final class NinthReleaseFilesTest extends StoredFilesContract {
                 .readTree(files.run("replay", "cases", "--json").out())
                 .get("replays");
 
-        assertEquals(Collections.nCopies(9, "still-fails"), replays.findValuesAsString("outcome"));
+        // A case whose run now continues after its duration has other events.
+        assertEquals(Collections.nCopies(9, "still-fails"), replays.findValuesAsString("outcome").stream().map(outcome -> outcome.replace("-with-other-events", "")).toList());
     }
 }

@@ -92,10 +92,10 @@ final class SeventhReleaseFilesTest extends StoredFilesContract {
 
     /** One case fails a check, and the other misses a threshold. */
     @Test
-    void savedCasesFailWithTheSameEvents() {
+    void savedCasesStillFail() {
         JsonNode replays = json(files.run("replay", "cases", "--json")).get("replays");
         assertEquals(
-                List.of("still-fails", "still-fails"),
+                List.of("still-fails", "still-fails-with-other-events"),
                 replays.valueStream()
                         .map(replay -> replay.get("outcome").asString())
                         .toList());

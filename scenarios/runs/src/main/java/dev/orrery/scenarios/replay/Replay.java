@@ -99,6 +99,7 @@ public sealed interface Replay {
                             .keepGoing(file.keepGoing())
                             .recording(new Recording.Stream(comparison, false, file.steps()))
                             .maxEvents(maxEvents)
+.runsOn(end == null || end.at() != subject.scenario().duration())
                             .progress(progress.cancelledWhen(comparison::isOver)));
             RunResult result = run.result();
             Different difference = comparison.difference();
@@ -137,7 +138,7 @@ public sealed interface Replay {
     }
 
     /**
-     * Returns the options that repeat a recorded run: whether it continues after violations, and the end if it was interrupted.
+     * Returns the options that repeat a recorded run: whether it continues after violations, and where it ended.
      *
      * @param subject the scenario in the folder of the result
      */
@@ -147,7 +148,8 @@ public sealed interface Replay {
                                 >= subject.scenario().duration())
                 || recorded.checks().stream().anyMatch(check -> check.name().equals(StandingCheck.NO_EXCEPTION.text()));
         return options.keepGoing(recorded.source().keepGoing())
-                .maxEvents(complete ? Long.MAX_VALUE : recorded.extent().events());
+                .runsOn(recorded.extent().virtualNanos() != subject.scenario().duration())
+.maxEvents(complete ? Long.MAX_VALUE : recorded.extent().events());
     }
 
     /**
