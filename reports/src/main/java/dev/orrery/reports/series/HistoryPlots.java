@@ -1,6 +1,5 @@
 package dev.orrery.reports.series;
 
-import java.util.Objects;
 import dev.orrery.reports.plot.Axis;
 import dev.orrery.reports.plot.Csv;
 import dev.orrery.reports.plot.Hue;
@@ -23,6 +22,7 @@ import dev.orrery.sim.history.Operation.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -65,8 +65,11 @@ public final class HistoryPlots {
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
         return new HistoryPlots(
-                run.history(), RunTime.axis(run.result()), run.result().extent().virtualNanos(), measured,
- Objects.requireNonNullElse(run.result().requests().until(), Long.MAX_VALUE));
+                run.history(),
+                RunTime.axis(run.result()),
+                run.result().extent().virtualNanos(),
+                measured,
+                Objects.requireNonNullElse(run.result().requests().until(), Long.MAX_VALUE));
     }
 
     /** Returns all charts that have data. */

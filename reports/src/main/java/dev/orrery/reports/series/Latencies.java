@@ -49,7 +49,8 @@ public record Latencies(List<Point> points) {
      * no more than that. A result has only the number of operations after the warm-up, so this recovers the end of the warm-up.
      */
     long startOfLast(long count, long until) {
- long[] starts = points.stream().filter(point -> point.outcome() == Outcome.OK && point.at() < until)
+        long[] starts = points.stream()
+                .filter(point -> point.outcome() == Outcome.OK && point.at() < until)
                 .mapToLong(Point::at)
                 .sorted()
                 .toArray();

@@ -44,7 +44,9 @@ final class DebuggingTest {
 
     @Test
     void slowerResponsesDoNotHideTheBugFromItsCase() {
-        assertEquals(AssertionError.class, regression("slow", 0).thrown().orElseThrow().getClass());
+        assertEquals(
+                AssertionError.class,
+                regression("slow", 0).thrown().orElseThrow().getClass());
     }
 
     @Test

@@ -1,19 +1,19 @@
 package dev.orrery.scenarios.compatibility;
 
-import dev.orrery.scenarios.source.ScenarioText;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import java.nio.file.Files;
-import dev.orrery.sim.Progress;
-import dev.orrery.scenarios.run.Subject;
-import dev.orrery.scenarios.replay.Replay;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.source.ScenarioText;
+import dev.orrery.sim.Progress;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -40,14 +40,15 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
         assertTrue(replay.out().contains("IDENTICAL"), replay::toString);
     }
 
-/** These runs have minor warnings and two leaders, an incomplete transfer, and a renamed check. */
+    /** These runs have minor warnings and two leaders, an incomplete transfer, and a renamed check. */
     @ParameterizedTest
     @ValueSource(strings = {"backlog", "transfer", "replicas"})
     void migratedResultHasTheValuesOfItsReplay(String run) throws Exception {
         Path folder = files.path("runs/" + run + "/0x1");
         RunResult stored = SavedRun.result(folder);
         Path scenario = folder.resolve("scenario.yaml");
-        Subject subject = ScenarioText.parseStored(scenario, Files.readString(scenario), stored.source().version());
+        Subject subject = ScenarioText.parseStored(
+                scenario, Files.readString(scenario), stored.source().version());
 
         Replay.Same replay = assertInstanceOf(Replay.Same.class, Replay.of(stored, subject, Progress.NONE));
 
@@ -57,7 +58,6 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
     @Test
     void mergedSweepIsInconclusiveIfAFaultNeverTookPlace() {
         JsonNode merged = json("sweep", "merge", "runs/backlog/sweep/0x0..0x1/part.json", "--out", "merged", "--json");
-        
 
         assertEquals("faults.2", merged.at("/faultWarnings/0/key").asString());
         assertEquals("inconclusive", merged.get("verdict").asString());

@@ -1,13 +1,13 @@
 package dev.orrery.scenarios.compatibility;
 
-import dev.orrery.scenarios.folder.SavedRun;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
+import dev.orrery.scenarios.folder.SavedRun;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +44,7 @@ final class FifthReleaseFilesTest extends StoredFilesContract {
         assertReplayHasStoredDigest("runs/redlock/0x1");
     }
 
-@ParameterizedTest
+    @ParameterizedTest
     @ValueSource(strings = {"scenario.yaml", "plan.yaml"})
     void scenarioInARunDirectoryKeepsItsDefaultClients(String file) throws Exception {
         files.succeeds("run", "runs/open-loop/0x1/" + file, "--seed", "1", "--out", "runs/again");

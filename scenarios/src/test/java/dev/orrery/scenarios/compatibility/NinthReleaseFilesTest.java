@@ -51,6 +51,10 @@ final class NinthReleaseFilesTest extends StoredFilesContract {
                 .get("replays");
 
         // A case whose run now continues after its duration has other events.
-        assertEquals(Collections.nCopies(9, "still-fails"), replays.findValuesAsString("outcome").stream().map(outcome -> outcome.replace("-with-other-events", "")).toList());
+        assertEquals(
+                Collections.nCopies(9, "still-fails"),
+                replays.findValuesAsString("outcome").stream()
+                        .map(outcome -> outcome.replace("-with-other-events", ""))
+                        .toList());
     }
 }

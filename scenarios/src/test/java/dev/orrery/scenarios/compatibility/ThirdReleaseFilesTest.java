@@ -73,9 +73,9 @@ final class ThirdReleaseFilesTest {
     }
 
     /** No request is in progress at the end of these runs, so a new run ends at the same time. */
-@ParameterizedTest
-@ValueSource(strings = {"bug", "fsync"})
-void runDoesNotDifferFromItsRerun(String run) {
+    @ParameterizedTest
+    @ValueSource(strings = {"bug", "fsync"})
+    void runDoesNotDifferFromItsRerun(String run) {
         files.succeeds("run", run + ".yaml", "--seed", "1", "--trace", "--out", "again/");
         files.succeeds("diff", "runs/" + run + "/0x1", "again/" + run + "/0x1");
     }

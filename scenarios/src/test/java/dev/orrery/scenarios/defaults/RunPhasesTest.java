@@ -167,7 +167,8 @@ final class RunPhasesTest {
 
     @Test
     void faultThatStartsAfterTheDurationDidNotTakePlace() {
-        RunResult result = run(RAFT + "faults: [{kill: leader, at: 5950ms, for: 1s}, {pause: leader, at: 5960ms, for: 100ms}]", 1);
+        RunResult result =
+                run(RAFT + "faults: [{kill: leader, at: 5950ms, for: 1s}, {pause: leader, at: 5960ms, for: 100ms}]", 1);
 
         assertEquals(List.of("faults-fire"), unpassed(result));
     }

@@ -115,8 +115,8 @@ final class Occurrence {
     String whyOmitted() {
         return at < context.testEndedAt
                 ? first(absences)
-                : "the test had finished after " + Durations.brief(context.testEndedAt - context.origin)
-                        + ": " + context.lateFaultFix;
+                : "the test had finished after " + Durations.brief(context.testEndedAt - context.origin) + ": "
+                        + context.lateFaultFix;
     }
 
     private static @Nullable String first(List<Supplier<@Nullable String>> reasons) {

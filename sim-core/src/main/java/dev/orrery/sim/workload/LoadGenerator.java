@@ -116,7 +116,8 @@ final class LoadGenerator implements Process, ClientProcess, ConnectedProcess {
         if (!recorder.isOpen() && !isSequence) {
             return nextDueAt() < dueBefore && now - dueBefore <= clients.timeoutNanos();
         }
-        boolean goesOn = !isSequence || (lastUnsuccessful == null && pace.intendedAt() - dueBefore <= dueBefore + clients.timeoutNanos());
+        boolean goesOn = !isSequence
+                || (lastUnsuccessful == null && pace.intendedAt() - dueBefore <= dueBefore + clients.timeoutNanos());
         return arrivedAt < dueBefore
                 && goesOn
                 && waitsFrom >= 0

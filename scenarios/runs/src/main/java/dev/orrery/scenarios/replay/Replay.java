@@ -99,7 +99,8 @@ public sealed interface Replay {
                             .keepGoing(file.keepGoing())
                             .recording(new Recording.Stream(comparison, false, file.steps()))
                             .maxEvents(maxEvents)
-.runsOn(end == null || end.at() != subject.scenario().duration())
+                            .runsOn(end == null
+                                    || end.at() != subject.scenario().duration())
                             .progress(progress.cancelledWhen(comparison::isOver)));
             RunResult result = run.result();
             Different difference = comparison.difference();
@@ -149,7 +150,7 @@ public sealed interface Replay {
                 || recorded.checks().stream().anyMatch(check -> check.name().equals(StandingCheck.NO_EXCEPTION.text()));
         return options.keepGoing(recorded.source().keepGoing())
                 .runsOn(recorded.extent().virtualNanos() != subject.scenario().duration())
-.maxEvents(complete ? Long.MAX_VALUE : recorded.extent().events());
+                .maxEvents(complete ? Long.MAX_VALUE : recorded.extent().events());
     }
 
     /**

@@ -30,14 +30,15 @@ record QuietTime(long afterFaults, long afterRequests, List<String> unfinished, 
         }
         // The faults of another seed may last until the heal.
         Heal heal = scenario.faults().heal();
-        boolean isOfHistory = scenario.checks().stream().anyMatch(each -> each.name().equals(check) && each instanceof Check.OnHistory);
+        boolean isOfHistory = scenario.checks().stream()
+                .anyMatch(each -> each.name().equals(check) && each instanceof Check.OnHistory);
         QuietTime had = of(failed, isOfHistory);
         long afterHeal = heal == null ? had.afterFaults : scenario.duration() - heal.at();
         return Optional.of(new QuietTime(
                 Math.min(had.afterFaults, afterHeal),
                 Math.min(had.afterRequests, heal == null ? had.afterRequests : afterHeal),
                 had.unfinished,
- isOfHistory));
+                isOfHistory));
     }
 
     /** Returns whether the user wrote the check with the given name. */
@@ -53,7 +54,7 @@ record QuietTime(long afterFaults, long afterRequests, List<String> unfinished, 
     }
 
     private static QuietTime of(FinishedRun run, boolean isOfHistory) {
- long end = isOfHistory ? run.history().lastAt() : run.result().extent().virtualNanos();
+        long end = isOfHistory ? run.history().lastAt() : run.result().extent().virtualNanos();
         List<ExecutedFault> faults = run.effectiveFaults();
         return new QuietTime(
                 end
@@ -66,8 +67,9 @@ record QuietTime(long afterFaults, long afterRequests, List<String> unfinished, 
                                 .reduce(0, Math::max),
                 faults.stream()
                         .filter(fault -> fault.until() == ExecutedFault.NEVER)
-                        .map(fault -> fault.planned().fault().kind()).toList(),
- isOfHistory);
+                        .map(fault -> fault.planned().fault().kind())
+                        .toList(),
+                isOfHistory);
     }
 
     /** Returns whether another run is at least as quiet. */

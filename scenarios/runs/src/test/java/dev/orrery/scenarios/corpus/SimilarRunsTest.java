@@ -116,8 +116,9 @@ final class SimilarRunsTest {
     @Test
     void rareFailureGetsMoreSeeds() {
         Subject saved = subject(fixed(saved("n1"), "mutant: none").replace("3 of 3", "3 of 70"));
-        FinishedRun passing = Runs.run(subject(Origin.in(saved.text()).orElseThrow().text()), new Seed(1), RunOptions.LEAN);
- List<Seed> seeds = new ArrayList<>();
+        FinishedRun passing =
+                Runs.run(subject(Origin.in(saved.text()).orElseThrow().text()), new Seed(1), RunOptions.LEAN);
+        List<Seed> seeds = new ArrayList<>();
         SimilarRuns.Runner counting = (text, seed) -> {
             seeds.add(seed);
             return passing;

@@ -103,13 +103,14 @@ class DueRequestsTest {
     @ValueSource(longs = {5_500, 9_500, 20_000})
     void stalledServerAgreesWithAQueueModel(long resumesAt) {
         RunResult result = run(
-"raft-kv, nodes: 1, options: {reads: read-index, client-retry: 5s}",
+                        "raft-kv, nodes: 1, options: {reads: read-index, client-retry: 5s}",
                         "register, clients: 1, rate: 100/s, mix: {read: 1}",
                         "{pause: {node: n1}, at: 3005ms, for: " + (resumesAt - 3_005) + "ms}",
-                        "").result();
- RequestFigures requests = result.requests();
- long end = result.extent().virtualNanos() / MILLI;
- List<Long> waits = new ArrayList<>();
+                        "")
+                .result();
+        RequestFigures requests = result.requests();
+        long end = result.extent().virtualNanos() / MILLI;
+        List<Long> waits = new ArrayList<>();
         Map<String, Long> counts = new TreeMap<>();
         long free = 0;
         for (long due = 1_000; due < 10_000; due += 10) {
@@ -119,8 +120,8 @@ class DueRequestsTest {
             long waited = Math.min(free, end) - due;
             String outcome = free < response ? "failed" : waited > 1_000 ? "late" : "ok";
             if (free > end) {
- outcome = sent > end ? "never sent" : "unknown";
- }
+                outcome = sent > end ? "never sent" : "unknown";
+            }
             counts.merge(outcome, 1L, Long::sum);
             waits.add(waited * MILLI);
         }
@@ -181,7 +182,9 @@ class DueRequestsTest {
         assertTrue(run.requests().ledger().due().size() < 101_000);
         assertEquals(4_500_000_000L, run.result().requests().counts().due());
         assertEquals(
-                run.result().extent().virtualNanos() - 5.5 * SECOND, (double) run.result().requests().latency().get(0).p50(), MILLI);
+                run.result().extent().virtualNanos() - 5.5 * SECOND,
+                (double) run.result().requests().latency().get(0).p50(),
+                MILLI);
     }
 
     @Test
@@ -201,7 +204,8 @@ class DueRequestsTest {
     @Test
     void shortTimeoutDoesNotMeetALongerLimit() {
         assertEquals(
-                List.of(INCONCLUSIVE), verdicts(raft("rate: 100/s, clients: 200, timeout: 1s", DEAD, "op-latency.p99: '< 2s'")));
+                List.of(INCONCLUSIVE),
+                verdicts(raft("rate: 100/s, clients: 200, timeout: 1s", DEAD, "op-latency.p99: '< 2s'")));
     }
 
     @Test
@@ -270,7 +274,11 @@ class DueRequestsTest {
     @Test
     void windowThatIsShorterThanItsLimitDoesNotPassAnOutage() {
         assertEquals(
-                List.of(PASS, FAIL), verdicts(raft( "rate: 100/s", DEAD, "unavailable: [{limit: '< 3s', until: 3s}, {limit: '< 3s', from: 6s, until: 8s}]")));
+                List.of(PASS, FAIL),
+                verdicts(raft(
+                        "rate: 100/s",
+                        DEAD,
+                        "unavailable: [{limit: '< 3s', until: 3s}, {limit: '< 3s', from: 6s, until: 8s}]")));
     }
 
     @ParameterizedTest
@@ -442,7 +450,10 @@ class DueRequestsTest {
 
     @Test
     void stallsAreListedAlthoughTheyRaiseTheMedian() {
-        assertEquals( 5, raft( "clients: 100, rate: 20/s, timeout: 5s",
+        assertEquals(
+                5,
+                raft(
+                                "clients: 100, rate: 20/s, timeout: 5s",
                                 "{disk-stall: {target: all}, every: 1900ms, for: 1800ms}",
                                 "")
                         .outages()
@@ -465,7 +476,8 @@ class DueRequestsTest {
                 verdicts(run(
                                 "central-lock, options: {lease: 2s}",
                                 "leader-election",
-                                "{kill: holder, at: 9700ms}", "takeover: '< " + limit + "'")
+                                "{kill: holder, at: 9700ms}",
+                                "takeover: '< " + limit + "'")
                         .result()));
     }
 

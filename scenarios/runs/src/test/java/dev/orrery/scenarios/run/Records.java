@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run;
 
-import dev.orrery.scenarios.run.play.Usage;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.run.judge.JudgedRun;
@@ -18,6 +17,7 @@ import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.scenarios.run.play.ProgramRecord;
 import dev.orrery.scenarios.run.play.RoleRecord;
 import dev.orrery.scenarios.run.play.SystemRecord;
+import dev.orrery.scenarios.run.play.Usage;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Witness;
 import dev.orrery.sim.engine.Digest;
@@ -151,7 +151,8 @@ final class Records {
                         List.of(),
                         List.of(),
                         new Usage(Map.of(), new Metrics()),
- Set.of(), new Metrics(),
+                        Set.of(),
+                        new Metrics(),
                         ClusterHooks.DEFAULTS,
                         (from, to) -> null),
                 new ProgramRecord(new ProgramOutput(), List.of(), null, List.of()),

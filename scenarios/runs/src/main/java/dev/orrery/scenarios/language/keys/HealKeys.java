@@ -57,7 +57,8 @@ final class HealKeys {
                     "The maximum time after the heal for which clients may get no response (the availability check)"
                             + " and replicas may differ (the convergence check).")
             .defaultValue(Durations.format(CONVERGE_NANOS))
-            .defaultDescription("at least 5s, twice the clients' timeout, and three times the longest lease or timeout of the system")
+            .defaultDescription(
+                    "at least 5s, twice the clients' timeout, and three times the longest lease or timeout of the system")
             .alwaysWritten()
             .examples("1s", "1ms")
             .exampleSiblings("at: 1500ms");

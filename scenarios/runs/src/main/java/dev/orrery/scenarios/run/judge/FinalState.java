@@ -70,8 +70,10 @@ final class FinalState {
     }
 
     private CheckVerdict verdict(Finding finding, Verdicts verdicts) {
-        String fix = (end > played.measuredUntil() ? "\nthe run waited for a recovery until " + Durations.brief(end) : "")
- + "\nto allow this, add thresholds: {" + finding.metric().word() + ": \"" + finding.limit() + "\"}";
+        String fix =
+                (end > played.measuredUntil() ? "\nthe run waited for a recovery until " + Durations.brief(end) : "")
+                        + "\nto allow this, add thresholds: {"
+                        + finding.metric().word() + ": \"" + finding.limit() + "\"}";
         return hadItsTime(finding) && !hasExcuse() && WorkloadJudge.hasWorked(played)
                 ? verdicts.failure(CHECK, finding.what() + ", although no fault remained" + fix, end)
                 : Verdicts.unknown(CHECK, finding.what() + fix);

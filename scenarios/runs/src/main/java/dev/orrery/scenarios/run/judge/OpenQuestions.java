@@ -28,14 +28,17 @@ public final class OpenQuestions {
         PlayedRun played = run.played();
         boolean hasWorked = WorkloadJudge.hasWorked(played);
         List<Threshold> unfinished = played.scenario().thresholds().stream()
-                .filter(limit -> run.metrics().withZones(limit.metric()).stream().anyMatch(run.metrics()::isUnfinished))
+                .filter(limit ->
+                        run.metrics().withZones(limit.metric()).stream().anyMatch(run.metrics()::isUnfinished))
                 .toList();
         if (played.endedAt() - played.measuredUntil() < FOLLOWED_NANOS
-                && ((hasWorked && mayStartOutage(run)) || unfinished.stream().anyMatch(limit -> !limit.expectsHarm()))) {
+                && ((hasWorked && mayStartOutage(run))
+                        || unfinished.stream().anyMatch(limit -> !limit.expectsHarm()))) {
             return Continuation.RUN_ON;
         }
         boolean isOpen = unfinished.stream()
-                        .anyMatch(limit -> ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
+                        .anyMatch(limit ->
+                                ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
                 || (hasWorked && hasOpenCheck(run));
         return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
     }
@@ -75,5 +78,4 @@ public final class OpenQuestions {
         }
         return checks;
     }
-
 }

@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.run.judge;
 
-import dev.orrery.sim.request.Request;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Heal;
+import dev.orrery.sim.request.Request;
 
 /**
  * The time that a system gets to recover from its faults. Times are in virtual nanoseconds.
@@ -31,10 +31,13 @@ record RecoveryTime(long from, long length, long endedAt) {
             boolean willEnd = heal == null && fault.until() == ExecutedFault.NEVER && fault.isTemporary();
             from = Math.max(from, willEnd ? played.endedAt() : Math.max(fault.at(), fault.until()));
         }
-        // A client rightly waits for a request that a fault has swallowed. A standby has a longer timeout, and is meant to wait.
+        // A client rightly waits for a request that a fault has swallowed. A standby has a longer timeout, and is meant
+        // to wait.
         long lastFault = from;
         for (Request request : played.clients().ledger().all()) {
-            if (request.wasSent() && request.sentAt() <= lastFault && request.timeout() <= scenario.workload().timeout()) {
+            if (request.wasSent()
+                    && request.sentAt() <= lastFault
+                    && request.timeout() <= scenario.workload().timeout()) {
                 from = Math.max(from, request.endedAt());
             }
         }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param observer receives the reports of the nodes; null for none
  * @param reseeding changes the seed during the run, the only one of these options that changes events; null for none
  * @param blind whether checks use only the clients' observations; otherwise they first try the linearization points that
-  *     the system reports, which is faster and changes no verdict
+ *     the system reports, which is faster and changes no verdict
  * @param runsOn whether the run may continue after the scenario's duration; false repeats a recording that ended there
  */
 public record RunOptions(
@@ -29,7 +29,8 @@ public record RunOptions(
         long maxEvents,
         @Nullable Observer observer,
         @Nullable Reseeding reseeding,
-        boolean blind, boolean runsOn) {
+        boolean blind,
+        boolean runsOn) {
 
     /**
      * A change of the seed during a run.
@@ -40,17 +41,26 @@ public record RunOptions(
     public record Reseeding(long afterEvent, Seed seed) {}
 
     /** The options for one of very many runs: it ends at the first violation, and records as little as possible. */
-    public static final RunOptions LEAN =
-            new RunOptions(false, false, false, new Recording.Off(), Progress.NONE, Long.MAX_VALUE, null, null, false, true);
+    public static final RunOptions LEAN = new RunOptions(
+            false, false, false, new Recording.Off(), Progress.NONE, Long.MAX_VALUE, null, null, false, true);
 
     /** The options for a single run, whose result is shown to a user. */
-    public static final RunOptions DEFAULT =
-            new RunOptions(false, false, true, new Recording.Off(), Progress.NONE, Long.MAX_VALUE, null, null, false, true);
+    public static final RunOptions DEFAULT = new RunOptions(
+            false, false, true, new Recording.Off(), Progress.NONE, Long.MAX_VALUE, null, null, false, true);
 
     /** Returns these options with another choice whether the run continues after a violation. */
     public RunOptions keepGoing(boolean continueAfterViolation) {
         return new RunOptions(
-                continueAfterViolation, paranoid, reports, recording, progress, maxEvents, observer, reseeding, blind, runsOn);
+                continueAfterViolation,
+                paranoid,
+                reports,
+                recording,
+                progress,
+                maxEvents,
+                observer,
+                reseeding,
+                blind,
+                runsOn);
     }
 
     /** Returns these options with another choice whether changed messages are detected. */
@@ -61,17 +71,20 @@ public record RunOptions(
 
     /** Returns these options with another recording. */
     public RunOptions recording(Recording other) {
-        return new RunOptions(keepGoing, paranoid, reports, other, progress, maxEvents, observer, reseeding, blind, runsOn);
+        return new RunOptions(
+                keepGoing, paranoid, reports, other, progress, maxEvents, observer, reseeding, blind, runsOn);
     }
 
     /** Returns these options with another receiver of the progress. */
     public RunOptions progress(Progress other) {
-        return new RunOptions(keepGoing, paranoid, reports, recording, other, maxEvents, observer, reseeding, blind, runsOn);
+        return new RunOptions(
+                keepGoing, paranoid, reports, recording, other, maxEvents, observer, reseeding, blind, runsOn);
     }
 
     /** Returns these options with another maximum number of events. */
     public RunOptions maxEvents(long events) {
-        return new RunOptions(keepGoing, paranoid, reports, recording, progress, events, observer, reseeding, blind, runsOn);
+        return new RunOptions(
+                keepGoing, paranoid, reports, recording, progress, events, observer, reseeding, blind, runsOn);
     }
 
     /**
@@ -79,12 +92,14 @@ public record RunOptions(
      * apart.
      */
     public RunOptions observer(Observer other) {
-        return new RunOptions(keepGoing, paranoid, reports, recording, progress, maxEvents, other, reseeding, blind, runsOn);
+        return new RunOptions(
+                keepGoing, paranoid, reports, recording, progress, maxEvents, other, reseeding, blind, runsOn);
     }
 
     /** Returns these options with a change of the seed. */
     public RunOptions reseeding(Reseeding other) {
-        return new RunOptions(keepGoing, paranoid, reports, recording, progress, maxEvents, observer, other, blind, runsOn);
+        return new RunOptions(
+                keepGoing, paranoid, reports, recording, progress, maxEvents, observer, other, blind, runsOn);
     }
 
     /** Returns these options with another choice whether checks may use the linearization points that the system reports. */
@@ -101,6 +116,7 @@ public record RunOptions(
 
     /** Returns a copy that records nothing for the figures of reports. */
     public RunOptions withoutReports() {
-        return new RunOptions(keepGoing, paranoid, false, recording, progress, maxEvents, observer, reseeding, blind, runsOn);
+        return new RunOptions(
+                keepGoing, paranoid, false, recording, progress, maxEvents, observer, reseeding, blind, runsOn);
     }
 }

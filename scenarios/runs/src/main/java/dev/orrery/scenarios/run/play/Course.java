@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run.play;
 
-import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.BrokenInvariant;
 import dev.orrery.sim.Violation;
 import dev.orrery.sim.check.Disagreement;

@@ -2,14 +2,11 @@ package dev.orrery.scenarios.run.play;
 
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.check.StallReason;
-import dev.orrery.sim.cpu.CpuUsage;
 import dev.orrery.sim.metrics.Metrics;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.ClusterHooks;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,14 +25,14 @@ public record SystemRecord(
         List<NodeId> down,
         List<NodeId> participatingServices,
         Usage usage,
- Set<String> unseenKinds,
+        Set<String> unseenKinds,
         Metrics metrics,
         ClusterHooks hooks,
         StallReason stallReason) {
     static SystemRecord of(RunSetup setup, RunKind kind) {
         Simulation simulation = setup.simulation();
         Cluster cluster = setup.cluster();
-        
+
         Set<String> unseen = new TreeSet<>();
         setup.scenario().cpu().ifPresent(cpu -> unseen.addAll(cpu.kinds().keySet()));
         for (NodeId node : simulation.nodes()) {
@@ -53,7 +50,7 @@ public record SystemRecord(
                         .filter(node -> services.contains(node.name()) && cluster.takesPart(node))
                         .toList(),
                 kind.usage().orElseGet(() -> Usage.of(setup)),
- unseen,
+                unseen,
                 simulation.metrics(),
                 setup.hooks(),
                 cluster.stallReason());
