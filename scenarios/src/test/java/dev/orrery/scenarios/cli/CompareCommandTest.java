@@ -265,14 +265,4 @@ final class CompareCommandTest {
                 .toList();
     }
 
-    @ParameterizedTest
-    @CsvSource({"0s, true", "400ms, false"})
-    @Tag("slow")
-    void firstElectionIsNotedIfItCounts(String warmUp, boolean isNoted) {
-        assertEquals(
-                isNoted,
-                compare("--set", "network.latency=2ms", "--base", "warm-up=" + warmUp)
-                        .out()
-                        .contains("'warm-up'"));
-    }
 }

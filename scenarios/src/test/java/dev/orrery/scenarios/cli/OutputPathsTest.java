@@ -104,12 +104,19 @@ final class OutputPathsTest {
         assertEquals(1, outcome.exitCode(), outcome::toString);
     }
 
+        /** The history has only reads, so it is inconclusive. */
+    @Test
+    void historyIsFoundThroughALatestThatIsATextFile() throws IOException {
+        Files.writeString(directory.resolve("latest"), "orrery-latest: runs/fail/0x7\n");
+        assertEquals(3, run("check ~/latest/history.edn").exitCode());
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "replay ~/latest",
                 "replay ~/latest/trace.jsonl",
-                "check ~/latest/history.edn",
+                
                 "validate ~/latest/scenario.yaml",
                 "export ~/latest --to csv",
                 "shrink ~/latest --budget 1",

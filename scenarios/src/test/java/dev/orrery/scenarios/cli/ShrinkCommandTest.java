@@ -85,7 +85,9 @@ final class ShrinkCommandTest {
     void folderOfCasesIsReplayed() throws IOException {
         Path cases = Files.createDirectory(folder.resolve("cases"));
         for (String flaw : new String[] {"throw", "always"}) {
-            orrery("shrink", scenario(flaw), "--seed", "7", "--out", cases.toString(), "-q");
+            // These servers send each other nothing, so with a partition, no run could show a fix.
+            Path scenario = Files.writeString(folder.resolve(flaw + ".yaml"), Brittle.text(flaw).replaceFirst("(?s)  - partition.*?for: 100ms\n", ""));
+            orrery("shrink", scenario.toString(), "--seed", "7", "--out", cases.toString(), "-q");
         }
         Outcome failing = orrery("replay", cases.toString());
         assertEquals(1, failing.exitCode());

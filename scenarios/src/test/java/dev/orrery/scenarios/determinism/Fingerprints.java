@@ -30,6 +30,9 @@ public final class Fingerprints {
     /** The duration of a run, in nanoseconds of virtual time. */
     private static final long DURATION = 700_000_000L;
 
+        /** Only the last seed continues after the duration, up to this number of events, because few verdicts fit into so short a run. */
+    private static final long MAX_EVENTS = 20_000;
+
     private static final List<Seed> SEEDS = List.of(new Seed(1), new Seed(0x5EED), new Seed(-1));
 
     private Fingerprints() {}
@@ -80,7 +83,10 @@ public final class Fingerprints {
     private static String fingerprint(Subject subject, Seed seed) {
         CRC32 checksum = new CRC32();
         OutputStream trace = new CheckedOutputStream(OutputStream.nullOutputStream(), checksum);
-        long digest = Runs.run(subject, seed, RunOptions.DEFAULT.recording(new Recording.Stream(trace)))
+        RunOptions options = seed.equals(SEEDS.getLast())
+                ? RunOptions.DEFAULT.maxEvents(MAX_EVENTS)
+                : RunOptions.DEFAULT.runsOn(false);
+        long digest = Runs.run(subject, seed, options.recording(new Recording.Stream(trace)))
                 .result()
                 .extent()
                 .digest();
