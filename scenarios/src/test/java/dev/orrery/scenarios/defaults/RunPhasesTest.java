@@ -65,6 +65,30 @@ final class RunPhasesTest {
                 """);
     }
 
+        @Test
+    void holderThatResumesAfterTheDurationStillWritesTooLate() {
+        RunResult result = run("""
+                system: {name: redlock, servers: 5, options: {ttl: 2s}}
+                duration: 5s
+                workload: {name: critical-section, clients: 3, think: 50ms, options: {length: 400ms}}
+                faults: [{pause: holder, when: {event: lock-acquired, after: 100ms}, for: 8s}]
+                checks: [mutual-exclusion-at-resource]
+                """, 1);
+
+        assertEquals(Verdict.FAIL, result.outcome().verdict(), "seed 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n1, 10/s, PASS", "'n1, n2', 10/s, INCONCLUSIVE", "'n1, n2', 0.2/s, INCONCLUSIVE"})
+    void permanentKillAfterTheLastRequestIsFollowed(String victims, String rate, Verdict expected) {
+        assertVerdict(expected, """
+                system: {name: raft-kv, nodes: 3}
+                duration: 30s
+                workload: {name: register, rate: %s}
+                faults: [{kill: [%s], at: 29990ms}]
+                """.formatted(rate, victims));
+    }
+
     @Test
     void healthyRunEndsAtItsDuration() {
         assertEquals(6 * SECOND, run(RAFT, 1).extent().virtualNanos());

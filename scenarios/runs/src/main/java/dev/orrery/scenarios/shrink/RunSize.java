@@ -53,7 +53,7 @@ public record RunSize(
         return new RunSize(
                 run.result().extent().virtualNanos(),
                 run.result().extent().events(),
-                scenario.system().nodes().size(),
+                scenario.system().serverCount(),
                 Math.max(
                         scenario.workload().hooks().hasClients()
                                 ? scenario.workload().load().clients()

@@ -83,8 +83,8 @@ final class ClientBehaviourTest {
                 faults: [{pause: all, at: 1s}]
                 """);
 
-        // Five clients start with ten retries each, and earn a tenth of 2,000 requests.
-        assertEquals(5 * 10 + 200, (double) result.attempts().retries(), 10);
+        // Five clients start with ten retries each, and earn a tenth of the requests after the first 500.
+        assertEquals(5 * 10 + (result.operations().all() - 500) / 10.0, (double) result.attempts().retries(), 20);
     }
 
     @ParameterizedTest

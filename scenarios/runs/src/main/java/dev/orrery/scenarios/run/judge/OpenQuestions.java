@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.judge;
 
+import dev.orrery.scenarios.run.measure.Unrecovered;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Verdict;
@@ -39,8 +40,20 @@ public final class OpenQuestions {
         boolean isOpen = unfinished.stream()
                         .anyMatch(limit ->
                                 ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
-                || (hasWorked && hasOpenCheck(run));
+                || (hasWorked && (followsFault(played) || hasOpenCheck(run)));
         return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
+    }
+
+        /** Returns whether a fault that outlasts the duration is yet to end, or requests have had no time to show what it did. */
+    private static boolean followsFault(PlayedRun played) {
+        return played.faults().executed().stream()
+                .filter(fault -> fault.remains() || fault.until() >= played.measuredUntil())
+                .mapToLong(fault -> RecoveryTime.lastChange(fault, played))
+                .max()
+                .stream()
+                .anyMatch(change -> played.endedAt() - change < 2 * Unrecovered.bound(played)
+                        || played.clients().ledger().all().stream()
+                                .noneMatch(request -> request.dueAt() >= change && request.isFinished()));
     }
 
     /** Returns whether the system has yet to recover, although it has missed no deadline. */

@@ -28,8 +28,7 @@ record RecoveryTime(long from, long length, long endedAt) {
         Heal heal = scenario.faults().heal();
         long from = heal == null ? 0 : heal.at();
         for (ExecutedFault fault : played.faults().effective()) {
-            boolean willEnd = heal == null && fault.until() == ExecutedFault.NEVER && fault.isTemporary();
-            from = Math.max(from, willEnd ? played.endedAt() : Math.max(fault.at(), fault.until()));
+            from = Math.max(from, lastChange(fault, played));
         }
         // A client rightly waits for a request that a fault has swallowed. A standby has a longer timeout, and is meant
         // to wait.
@@ -46,6 +45,12 @@ record RecoveryTime(long from, long length, long endedAt) {
         long length = Math.max(Math.max(MIN_NANOS, scenario.duration()), TIMER_FACTOR * timer);
         return new RecoveryTime(
                 from, heal == null ? length : Math.max(length, heal.convergeWithin()), played.endedAt());
+    }
+
+        /** Returns the time at which a fault last started or ended, or the end of the run if it is yet to end. */
+    static long lastChange(ExecutedFault fault, PlayedRun played) {
+        boolean willEnd = played.scenario().faults().heal() == null && fault.until() == ExecutedFault.NEVER && fault.isTemporary();
+        return willEnd ? played.endedAt() : Math.max(fault.at(), fault.until());
     }
 
     /** Returns whether something that did not work between two times had its whole time to recover. */
