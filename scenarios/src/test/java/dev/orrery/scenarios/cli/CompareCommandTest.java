@@ -264,5 +264,4 @@ final class CompareCommandTest {
                 .filter(line -> line.contains("<path"))
                 .toList();
     }
-
 }

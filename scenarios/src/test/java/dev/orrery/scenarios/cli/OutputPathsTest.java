@@ -104,7 +104,7 @@ final class OutputPathsTest {
         assertEquals(1, outcome.exitCode(), outcome::toString);
     }
 
-        /** The history has only reads, so it is inconclusive. */
+    /** The history has only reads, so it is inconclusive. */
     @Test
     void historyIsFoundThroughALatestThatIsATextFile() throws IOException {
         Files.writeString(directory.resolve("latest"), "orrery-latest: runs/fail/0x7\n");
@@ -116,7 +116,6 @@ final class OutputPathsTest {
             strings = {
                 "replay ~/latest",
                 "replay ~/latest/trace.jsonl",
-                
                 "validate ~/latest/scenario.yaml",
                 "export ~/latest --to csv",
                 "shrink ~/latest --budget 1",

@@ -86,7 +86,9 @@ final class ShrinkCommandTest {
         Path cases = Files.createDirectory(folder.resolve("cases"));
         for (String flaw : new String[] {"throw", "always"}) {
             // These servers send each other nothing, so with a partition, no run could show a fix.
-            Path scenario = Files.writeString(folder.resolve(flaw + ".yaml"), Brittle.text(flaw).replaceFirst("(?s)  - partition.*?for: 100ms\n", ""));
+            Path scenario = Files.writeString(
+                    folder.resolve(flaw + ".yaml"),
+                    Brittle.text(flaw).replaceFirst("(?s)  - partition.*?for: 100ms\n", ""));
             orrery("shrink", scenario.toString(), "--seed", "7", "--out", cases.toString(), "-q");
         }
         Outcome failing = orrery("replay", cases.toString());

@@ -49,7 +49,7 @@ final class FifthReleaseFilesTest extends StoredFilesContract {
     void scenarioInARunDirectoryKeepsItsDefaultClients(String file) throws Exception {
         files.succeeds("run", "runs/open-loop/0x1/" + file, "--seed", "1", "--out", "again/");
         assertEquals(
- List.of("c1", "c2", "c3", "c4", "c5"),
+                List.of("c1", "c2", "c3", "c4", "c5"),
                 SavedRun.result(files.path("again/open-loop/0x1")).system().clients());
     }
 

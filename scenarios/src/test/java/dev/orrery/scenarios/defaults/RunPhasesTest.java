@@ -65,7 +65,7 @@ final class RunPhasesTest {
                 """);
     }
 
-        @Test
+    @Test
     void holderThatResumesAfterTheDurationStillWritesTooLate() {
         RunResult result = run("""
                 system: {name: redlock, servers: 5, options: {ttl: 2s}}

@@ -30,7 +30,7 @@ public final class Fingerprints {
     /** The duration of a run, in nanoseconds of virtual time. */
     private static final long DURATION = 700_000_000L;
 
-        /** Only the last seed continues after the duration, up to this number of events, because few verdicts fit into so short a run. */
+    /** Only the last seed continues after the duration, up to this number of events, because few verdicts fit into so short a run. */
     private static final long MAX_EVENTS = 20_000;
 
     private static final List<Seed> SEEDS = List.of(new Seed(1), new Seed(0x5EED), new Seed(-1));

@@ -84,7 +84,10 @@ final class ClientBehaviourTest {
                 """);
 
         // Five clients start with ten retries each, and earn a tenth of the requests after the first 500.
-        assertEquals(5 * 10 + (result.operations().all() - 500) / 10.0, (double) result.attempts().retries(), 20);
+        assertEquals(
+                5 * 10 + (result.operations().all() - 500) / 10.0,
+                (double) result.attempts().retries(),
+                20);
     }
 
     @ParameterizedTest

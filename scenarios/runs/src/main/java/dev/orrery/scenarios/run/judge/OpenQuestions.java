@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.run.judge;
 
-import dev.orrery.scenarios.run.measure.Unrecovered;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
+import dev.orrery.scenarios.run.measure.Unrecovered;
 import dev.orrery.scenarios.run.play.Continuation;
 import dev.orrery.scenarios.run.play.Course;
 import dev.orrery.scenarios.run.play.Deadlines;
@@ -44,7 +44,7 @@ public final class OpenQuestions {
         return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
     }
 
-        /** Returns whether a fault that outlasts the duration is yet to end, or requests have had no time to show what it did. */
+    /** Returns whether a fault that outlasts the duration is yet to end, or requests have had no time to show what it did. */
     private static boolean followsFault(PlayedRun played) {
         return played.faults().executed().stream()
                 .filter(fault -> fault.remains() || fault.until() >= played.measuredUntil())

@@ -47,9 +47,11 @@ record RecoveryTime(long from, long length, long endedAt) {
                 from, heal == null ? length : Math.max(length, heal.convergeWithin()), played.endedAt());
     }
 
-        /** Returns the time at which a fault last started or ended, or the end of the run if it is yet to end. */
+    /** Returns the time at which a fault last started or ended, or the end of the run if it is yet to end. */
     static long lastChange(ExecutedFault fault, PlayedRun played) {
-        boolean willEnd = played.scenario().faults().heal() == null && fault.until() == ExecutedFault.NEVER && fault.isTemporary();
+        boolean willEnd = played.scenario().faults().heal() == null
+                && fault.until() == ExecutedFault.NEVER
+                && fault.isTemporary();
         return willEnd ? played.endedAt() : Math.max(fault.at(), fault.until());
     }
 
