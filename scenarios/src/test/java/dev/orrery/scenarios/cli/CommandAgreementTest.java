@@ -39,11 +39,11 @@ final class CommandAgreementTest {
             sweep locks/bank --seeds 3 | /verdict | pass
             sweep agreement/goal.yaml --seeds 1000000 --time-limit 500ms | /verdict | inconclusive
             sweep agreement/rare.yaml --seeds 40 --shard 1/2 | /verdict | pass
-            sweep agreement/some-unknown.yaml --seeds 6 | /thresholds/0/worstAtLeast | true
+            sweep agreement/some-unknown.yaml --seeds 6 | /thresholds/0/worstAtLeast | false
             sweep agreement/rare.yaml --seeds 20 | /verdict | fail
             sweep agreement/expected.yaml --seeds 5 | /signatures/0/check | op-latency.p99
             shrink agreement/random-failovers.yaml --seed 1 | /after/virtualNanos | 39000000000
-            shrink agreement/failovers.yaml --seed 1 | /after/faults | 4
+            shrink agreement/failovers.yaml --seed 1 | /after/faults | 5
             run agreement/killed.yaml --seed 1 | /thresholds/0/verdict | fail
             run agreement/paused-holder.yaml --seed 1 | /impact/periods/1/outage/atLeast | true
             run agreement/standbys.yaml --seed 1 | /thresholds/0/verdict | inconclusive

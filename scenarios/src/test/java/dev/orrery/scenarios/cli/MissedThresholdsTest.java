@@ -92,8 +92,8 @@ final class MissedThresholdsTest {
                   - {kill: {target: {mode: all}}, at: 17s}
                 thresholds: {unavailable: {limit: "< 2s", from: 15s, until: 20s}}
                 """);
-        assertTrue(out.contains("time with faults 8s 2s"), out);
-        assertTrue(out.contains("SHRUNK 2 faults in 20s to 1 in 19s"), out);
+        assertTrue(out.contains("time with faults 40.8s 33.8s"), out);
+        assertTrue(out.contains("SHRUNK 2 faults in 52.8s to 1 in 50.8s"), out);
         assertFalse(out.contains("keys"), out);
     }
 
@@ -139,7 +139,7 @@ final class MissedThresholdsTest {
                 name: zone
                 system: {name: dynamo-kv, nodes: {count: 6, zones: [a,b,c]}}
                 duration: 15s
-                workload: {name: mv-register, rate: 60/s, keys: 200, timeout: 2s}
+                workload: {name: mv-register, rate: 60/s, keys: 200, timeout: 3s}
                 faults: [{kill: {target: {zone: b}, restart-after: 5s}, at: 4s}]
                 thresholds: {answered: ">= 99%"}
                 """;
@@ -148,8 +148,8 @@ final class MissedThresholdsTest {
                         .out())
                 .get("waited")
                 .findValuesAsString("nanos");
-        // Each failed write read its key for 4 ms, and then waited for one attempt. The slowest successes took a
+        // Each failed write read its key for 4 ms, and then waited for half of its remaining time. The slowest successes took a
         // second.
-        assertEquals(List.of("504000000", "504000000", "504000000"), waits);
+        assertEquals(List.of("1502000000", "1502000000", "1502000000"), waits);
     }
 }

@@ -1,5 +1,8 @@
 package dev.orrery.scenarios.compatibility;
 
+import dev.orrery.scenarios.result.ResultDocument;
+import dev.orrery.scenarios.result.ResultJson;
+import java.io.StringWriter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,9 +43,9 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
         assertTrue(replay.out().contains("IDENTICAL"), replay::toString);
     }
 
-    /** These runs have minor warnings and two leaders, an incomplete transfer, and a renamed check. */
+    /** These runs have an incomplete transfer and a renamed check. */
     @ParameterizedTest
-    @ValueSource(strings = {"backlog", "transfer", "replicas"})
+    @ValueSource(strings = {"transfer", "replicas"})
     void migratedResultHasTheValuesOfItsReplay(String run) throws Exception {
         Path folder = files.path("runs/" + run + "/0x1");
         RunResult stored = SavedRun.result(folder);
@@ -52,7 +55,17 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
 
         Replay.Same replay = assertInstanceOf(Replay.Same.class, Replay.of(stored, subject, Progress.NONE));
 
-        assertEquals(migrated(replay.result()), migrated(stored));
+        String saved = ResultJson.DOCUMENT.text(new ResultDocument(replay.result(), "", List.of()));
+        assertEquals(migrated(ResultJson.DOCUMENT.read(saved).result()), migrated(stored));
+    }
+
+    /** A new run differs from this one, because its pause waits for a candidate. */
+    @Test
+    void migratedResultKeepsItsLeadersAndItsOmittedFault() throws Exception {
+        RunResult stored = SavedRun.result(files.path("runs/backlog/0x1"));
+
+        assertEquals(1, stored.details().overlaps().size());
+        assertTrue(stored.plan().warnings().stream().anyMatch(warning -> warning.key().equals("faults.2")));
     }
 
     @Test

@@ -50,7 +50,7 @@ final class FifthReleaseFilesTest extends StoredFilesContract {
         files.succeeds("run", "runs/open-loop/0x1/" + file, "--seed", "1", "--out", "again/");
         assertEquals(
                 List.of("c1", "c2", "c3", "c4", "c5"),
-                SavedRun.result(files.path("again/open-loop/0x1")).system().clients());
+                SavedRun.result(files.path("again/latest")).system().clients());
     }
 
     @Test

@@ -79,7 +79,7 @@ final class RunPhasesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n1, 10/s, PASS", "'n1, n2', 10/s, INCONCLUSIVE", "'n1, n2', 0.2/s, INCONCLUSIVE"})
+    @CsvSource({"n1, 10/s, PASS", "'n1, n2', 10/s, INCONCLUSIVE", "'n1, n2', 12/m, INCONCLUSIVE"})
     void permanentKillAfterTheLastRequestIsFollowed(String victims, String rate, Verdict expected) {
         assertVerdict(expected, """
                 system: {name: raft-kv, nodes: 3}
