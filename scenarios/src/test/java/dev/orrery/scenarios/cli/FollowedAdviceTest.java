@@ -67,10 +67,6 @@ final class FollowedAdviceTest {
                         RAFT + "faults: [{kill: [n1, n2], at: 2s}]",
                         "thresholds={unavailable: '>= 0s'}"),
                 advice(
-                        "once the random faults stop: add a 'heal'",
-                        "system: {name: raft-kv, nodes: 3}\nduration: 20s\nworkload: {name: register, rate: 50/s}\nnemesis: partitions",
-                        "heal=15s"),
-                advice(
                         "or remove it from 'checks'",
                         RAFT + "checks: [linearizable, lease-safety]",
                         "checks=[linearizable]"),
@@ -95,10 +91,7 @@ final class FollowedAdviceTest {
                         "to keep them together, use 'groups'",
                         RAFT + "faults: [{partition: [n1, n2], at: 1s, for: 1s}]",
                         "faults.0.partition={shape: groups, groups: [[n1, n2], [n3]]}"),
-                advice(
-                        "use 'when: {role: leader}'",
-                        RAFT + "faults: [{pause: leader, at: 1ms, for: 1s}]",
-                        "faults.0.at=null & faults.0.when={role: leader}"),
+                advice("start it earlier, or raise 'duration'", RAFT + "faults: [{kill: n1, at: 7s, for: 2s}, {pause: n3, when: {event: leader-elected, after: 8s}, for: 1s}]", "faults.1.when.after=2s", "duration=12s"),
                 advice(
                         "list read-your-writes and monotonic-reads",
                         RING.replace("nodes: 4", "nodes: 4, options: {read-quorum: 1}"),
@@ -152,7 +145,7 @@ final class FollowedAdviceTest {
                         early,
                         "warm-up=500ms",
                         "thresholds={unavailable: {limit: '< 2s', from: 3s}}"),
-                advice("set a longer 'warm-up'", RAFT + "thresholds: {op-latency.max: '< 100ms'}", "warm-up=1s"),
+                advice("set 'duration' above", RAFT.replace("rate: 20/s", "stages: [{rate: 20/s, for: 6s}, {rate: 40/s, for: 6s}]") + "thresholds: {answered: '> 50%'}", "duration=13s"),
                 advice(
                         "remove 'from', 'until' and 'zone'",
                         RAFT.replace("raft-kv", "primary-copy")
@@ -174,15 +167,6 @@ final class FollowedAdviceTest {
                         "workload.arrival=pairs",
                         "workload.rate=null & workload.think=1ms",
                         "workload.rate=200/s"),
-                advice(
-                        "set 'duration' above",
-                        LOCK.replace("ttl: 2s", "ttl: 30s") + "faults: [{kill: holder, when: {event: lock-acquired}}]",
-                        "duration=70s"),
-                advice(
-                        "add a 'heal' at least",
-                        "system: {name: lamport-lock, servers: 3}\nduration: 60s\nworkload: {name: critical-section, clients: 2, think: 100ms}\n"
-                                + "faults: [{kill: n3, at: 2s}, {delay: 1ms, every: 5s, for: 1s}]",
-                        "heal={at: 20s, core: [n1, n2], converge-within: 30s}"),
                 advice("raise 'workload.timeout'", """
                         system: central-lock
                         duration: 30s
@@ -272,7 +256,7 @@ final class FollowedAdviceTest {
                         ? List.of("sweep", "--seeds=1..1")
                         : List.of(
                                 "run",
-                                advice.words().startsWith("once the random") ? "--seed=0x2B" : "--seed=1",
+                                "--seed=1",
                                 "-v"));
         arguments.addAll(
                 List.of(file.toString(), "--out", file.resolveSibling("runs").toString()));

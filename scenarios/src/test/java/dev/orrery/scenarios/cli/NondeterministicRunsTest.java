@@ -98,7 +98,7 @@ final class NondeterministicRunsTest {
     @Test
     void diffFindsStoredRunsThatDifferAlthoughTheirRerunsAreTheSame() throws IOException {
         Path edited = Files.move(Path.of(run("none")), directory.resolve("edited"));
-        replace(edited.toString(), "history.edn", ":type :info", ":type :ok");
+        replace(edited.toString(), "history.edn", ":type :fail", ":type :ok");
 
         assertEquals(1, orrery("diff", run("none"), edited.toString()).exitCode());
     }
