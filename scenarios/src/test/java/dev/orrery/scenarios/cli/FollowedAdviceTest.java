@@ -91,7 +91,7 @@ final class FollowedAdviceTest {
                         "to keep them together, use 'groups'",
                         RAFT + "faults: [{partition: [n1, n2], at: 1s, for: 1s}]",
                         "faults.0.partition={shape: groups, groups: [[n1, n2], [n3]]}"),
-                advice("start it earlier, or raise 'duration'", RAFT + "faults: [{kill: n1, at: 7s, for: 2s}, {pause: n3, when: {event: leader-elected, after: 8s}, for: 1s}]", "faults.1.when.after=2s", "duration=12s"),
+                advice("start it earlier, or raise 'duration'", RAFT + "faults: [{kill: [n1, n2], at: 7s, for: 1500ms}, {pause: n3, when: {event: leader-elected, after: 8s}, for: 1s}]", "faults.1.when.after=2s", "duration=12s"),
                 advice(
                         "list read-your-writes and monotonic-reads",
                         RING.replace("nodes: 4", "nodes: 4, options: {read-quorum: 1}"),
