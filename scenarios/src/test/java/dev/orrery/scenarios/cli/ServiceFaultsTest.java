@@ -62,11 +62,12 @@ final class ServiceFaultsTest extends ServiceRuns {
         assertEquals(1, result().details().overlaps().size());
     }
 
+        /** The clog holds no message back, so the run is inconclusive. It would fail if the clog reached {@code verify}. */
     @Test
     void healCoversATestThatStartsLater() throws Exception {
         requireRedis();
         run(
-                0,
+                3,
                 "cache: {redis: []}",
                 "verify: timeout 5 redis-cli -h cache ping",
                 "{clog: {target: cache, peers: all}, at: 1s, for: 20s}");
@@ -85,7 +86,7 @@ final class ServiceFaultsTest extends ServiceRuns {
         run(
                 0,
                 "cache: {redis: []}",
-                "run: sleep 2.5; redis-cli -h cache set lock 1 px 9000, verify: 'test $(redis-cli -h cache exists lock) = 0; set $(redis-cli -h cache time); test $1 = $(date +%s)'",
+                "run: sleep 2.5; redis-cli -h cache set lock 1 px 9000; sleep 1, verify: 'test $(redis-cli -h cache exists lock) = 0; set $(redis-cli -h cache time); test $1 = $(date +%s)'",
                 "{" + fault + "}");
     }
 
