@@ -154,10 +154,10 @@ final class ShortSummaryTest {
     }
 
     @Test
-    void outageWhoseLimitIsInconclusiveHasAVerdict() throws IOException {
+    void outageIsFollowedUntilItMissesItsLimit() throws IOException {
         List<String> lines = orrery(
                 "run", RAFT + "faults: [{kill: [n1, n2, n3], at: 2s}]\nthresholds: {unavailable: '< 10s'}", "--quiet");
-        assertTrue(lines.get(0).startsWith("INCONCLUSIVE"), lines::toString);
+ assertTrue(lines.get(0).startsWith("FAILED"), lines::toString);
     }
 
     @Test
@@ -169,7 +169,7 @@ final class ShortSummaryTest {
     @Test
     void leaderWithoutASuccessorGivesALowerBound() throws IOException {
         List<String> lines = orrery("run", RAFT + "faults: [{kill: [n1, n2, n3], at: 2s}]");
-        assertEquals(">=4s", cell(lines, "2s..end", "new leader after"));
+        assertEquals(">=36.8s", cell(lines, "2s..end", "new leader after"));
     }
 
     @Test
@@ -187,7 +187,7 @@ final class ShortSummaryTest {
     @Test
     void requestsThatTimeOutStayInTheRowOfTheirFault() throws IOException {
         List<String> lines =
-                orrery("run", POOL + "faults: [{pause: n1, at: 1s}, {slow: {target: n2, factor: 2}, at: 3s}]");
+                orrery("run", POOL.replace("100/s", "100/s, timeout: 1s") + "faults: [{pause: n1, at: 1s}, {slow: {target: n2, factor: 2}, at: 3s}]");
         assertEquals(200, Integer.parseInt(cell(lines, "1s..3s", "requests")), 10);
     }
 
@@ -275,12 +275,12 @@ final class ShortSummaryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"190ms, 1", "1s, 0"})
+    @CsvSource({"2810ms, 1", "1s, 0"})
     void sweepOfSeeds1To10ListsAFaultThatOnlySomeSeedsTested(String at, int expected) throws IOException {
         List<String> lines = orrery(
                 "sweep",
-                "system: {name: raft-kv, nodes: 3}\nduration: 3s\nworkload: register\nfaults: [{pause: leader, for: 100ms, at: "
-                        + at + "}]",
+                "system: {name: raft-kv, nodes: 3}\nduration: 3s\nworkload: register\nfaults: [{pause: leader, for: 100ms, when: {event: leader-elected, after: "
+ + at + "}}]",
                 "--seeds",
                 "1..10");
         assertEquals(

@@ -97,8 +97,8 @@ final class AnyOptionsTest {
     @Test
     void namesOnlyTheSettingThatPreventsRequests() {
         RunResult result = run(
-                        "system: {name: raft-kv, options: {election-timeout: 20s..30s, heartbeat: 40ms}}\nworkload: {name: register}\nduration: 5s",
-                        List.of(),
+                        "system: {name: raft-kv, options: {election-timeout: 20s..30s, heartbeat: 40ms}}\nworkload: {name: register, timeout: 1s}\nduration: 5s",
+ List.of(),
                         1)
                 .result();
         assertEquals(

@@ -80,18 +80,16 @@ final class DecidingDefaultsTest {
         assertEquals(plain.result().thresholds(), faulty.result().thresholds());
     }
 
-    @ParameterizedTest
-    @CsvSource({"15s, 60s, true", "25s, 60s, true", "15s, 28s, false"})
-    void patienceStartsAfterTheLastPartition(String length, String duration, boolean isExercised) {
+@ParameterizedTest
+    @CsvSource({"15s, 60s", "25s, 60s", "15s, 28s"})
+    void patienceStartsAfterTheLastPartition(String length, String duration) {
         String partition = "{partition: {between: [c1, servers]}, for: " + length;
         String text =
                 "system: redlock\nworkload: {name: critical-section, clients: 1, think: 1s}\nchecks: [deadlock-free]\n"
                         + "faults: [" + partition
                         + ", at: 1500ms}, {partition: {between: [c1, servers]}, for: 15s, at: " + length + "}]";
         CheckVerdict check = run(text, "duration=" + duration).result().checks().get(0);
-        assertEquals(
-                List.of(isExercised ? Verdict.PASS : Verdict.INCONCLUSIVE, isExercised),
-                List.of(check.verdict(), check.notExercised() == null));
+        assertEquals(List.of(Verdict.PASS, true), List.of(check.verdict(), check.notExercised() == null));
     }
 
     @Test

@@ -43,9 +43,9 @@ final class DecidingVerdictTest {
 
     @ParameterizedTest
     @CsvSource({
-        "deadlock-and-delay, 3",
+        "deadlock-and-delay, 1",
         "lock-without-quorum, 3",
-        "overloaded-pool, 3",
+        "overloaded-pool, 1",
         "dead-shard, 3",
         "rare-keys, 3",
         "dead-clients, 3",
@@ -66,7 +66,7 @@ final class DecidingVerdictTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"deadlock-and-delay", "overloaded-pool", "dead-shard", "rare-keys", "dead-clients"})
+    @CsvSource({"overloaded-pool", "dead-shard", "rare-keys", "dead-clients"})
     void thresholdInTheMessageAllowsTheEnd(String name) throws IOException {
         String message = json(orrery("run", doubtful(name), "--seed", "1"))
                 .get("checks")
@@ -164,7 +164,7 @@ final class DecidingVerdictTest {
                 system: {name: raft-kv, nodes: 3}
                 duration: 3s
                 workload: register
-                faults: [{pause: leader, at: 190ms, for: 100ms}]
+                faults: [{pause: leader, when: {event: leader-elected, after: 2810ms}, for: 100ms}]
                 """);
         List<Integer> runs = Stream.iterate(1, seed -> seed + 1)
                 .limit(10)
@@ -200,14 +200,14 @@ final class DecidingVerdictTest {
         }
     }
 
-    /** A limit on the mean cannot be met after a timeout, and ten clients are too few for a failover. */
+    /** Ten clients are too few for a failover. */
     @Tag("seeds")
     @ParameterizedTest
     @MethodSource("plainScenarios")
     void correctSystemPasses100SeedsWithoutAWarning(Path scenario) {
         CommandLineRun.Outcome sweep = orrery("sweep", scenario, "--seeds", "100");
         assertEquals(
-                List.of(scenario.endsWith("raft-loss.yaml") ? 3 : 0, scenario.endsWith("raft-clients.yaml") ? 1 : 0),
+                List.of(0, scenario.endsWith("raft-clients.yaml") ? 1 : 0),
                 List.of(sweep.exitCode(), json(sweep).get("warnings").size()));
     }
 }

@@ -105,7 +105,7 @@ final class FaultReachTest {
             membership | raft-kv      | mutant: R52 | mutant=none
             partitions | redlock      | ttl: 1s, prolong: true | fencing=true
             network    | redlock      | ttl: 1s, prolong: true | fencing=true
-            crashes    | redlock      | delayed-restart: false | durable=true
+            crashes    | redlock      | durable: false | durable=true
             clocks     | redlock      | expiry-clock: wall | expiry-clock=monotonic
             partitions | central-lock | lease: 1s | fencing=true
             network    | central-lock | lease: 1s | fencing=true

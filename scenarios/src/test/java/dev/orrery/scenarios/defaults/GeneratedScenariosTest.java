@@ -123,9 +123,9 @@ final class GeneratedScenariosTest {
         List<Operation> sent = run.history().size() == 0
                 ? List.of()
                 : EdnReader.read(edn.toString()).operations().stream()
-                        .filter(each -> each.intendedAt() >= SECOND)
-                        .toList();
-        long[] ok = sent.stream()
+                        .filter(each -> each.intendedAt() >= SECOND && each.intendedAt() < scenario.duration())
+ .toList();
+ long[] ok = sent.stream()
                 .filter(each -> each.outcome() == Outcome.OK)
                 .mapToLong(each -> each.completedAt() - each.intendedAt())
                 .sorted()

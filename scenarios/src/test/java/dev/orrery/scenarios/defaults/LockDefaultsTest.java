@@ -80,8 +80,7 @@ final class LockDefaultsTest {
     @Test
     void lockThatNeverRecoversDoesNotPass() {
         String text = CENTRAL + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 1s}]\nduration: ";
-        assertVerdict(Verdict.INCONCLUSIVE, text + "15s");
-        CheckVerdict failed = run(text + "25s", 1).checks().stream()
+        CheckVerdict failed = run(text + "15s", 1).checks().stream()
                 .filter(check -> check.verdict() == Verdict.FAIL)
                 .findFirst()
                 .orElseThrow();

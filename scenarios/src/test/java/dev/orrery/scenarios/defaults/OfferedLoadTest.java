@@ -69,9 +69,9 @@ final class OfferedLoadTest {
     @Test
     void deadBackendFailsAQuarterOfTheRequestsThatTimeOutBeforeItsRestart() {
         FinishedRun run = run(
-                "system: {name: load-balancer, servers: 4}\nduration: 10s\nworkload: {name: requests, rate: 200/s}\n"
-                        + "faults: [{kill: n2, at: 2s, for: 5s}]");
-        assertEquals(4 * 200 / 4, run.result().requests().counts().failed());
+                "system: {name: load-balancer, servers: 4}\nduration: 10s\nworkload: {name: requests, rate: 200/s, timeout: 1s}\n"
+ + "faults: [{kill: n2, at: 2s, for: 5s}]");
+ assertEquals(4 * 200 / 4, run.result().requests().counts().failed());
     }
 
     @Test

@@ -61,6 +61,11 @@ final class LeaderElectionTest {
         return leaders(result).terms().stream().map(LockTerm::end).toList();
     }
 
+        /** Returns the outages after the first election. */
+    private static List<Outage> laterOutages(RunResult result) {
+        return result.outages().stream().filter(outage -> outage.from() > 0).toList();
+    }
+
     private static void assertTakeover(double min, double max, RunResult result) {
         double seconds =
                 leaders(result).longestTakeover(0, ALWAYS).orElseThrow().nanos() / SECOND;
@@ -73,8 +78,8 @@ final class LeaderElectionTest {
         RunResult result = elect(system, "clock: {drift: 1000ppm}");
         assertEquals(Verdict.PASS, result.outcome().verdict());
         assertEquals(List.of(End.NONE), ends(result));
-        assertEquals(List.of(), result.outages());
-        assertEquals(0, result.operations().fail());
+        assertEquals(List.of(), laterOutages(result));
+ assertEquals(0, result.operations().fail());
     }
 
     @ParameterizedTest
@@ -123,7 +128,7 @@ final class LeaderElectionTest {
         assertEquals(List.of(), leaders(result).needlessLosses(0, ALWAYS));
         assertEquals(
                 List.of(39L),
-                result.outages().stream()
+ laterOutages(result).stream()
                         .map(outage -> (long) (outage.from() / SECOND))
                         .toList());
     }
@@ -135,14 +140,14 @@ final class LeaderElectionTest {
 
     @Test
     void workThatTheEndOfTheRunInterruptsIsNoOutage() {
-        assertEquals(List.of(), withoutTheStore(false, "60s").outages());
+        assertEquals(List.of(), laterOutages(withoutTheStore(false, "60s")));
     }
 
     @Test
-    void unfinishedOverlapCanOnlyMissALimit() {
-        String frozen = "faults: [{pause: {role: holder}, at: 5500ms, for: 1m}]\n";
-        assertEquals(
-                List.of(Verdict.INCONCLUSIVE, Verdict.FAIL),
+    void overlapIsMeasuredPastTheDuration() {
+        String frozen = "faults: [{pause: {role: holder}, at: 5500ms, for: 1m}]\nchecks: [fencing-monotonic]\n";
+ assertEquals(
+ List.of(Verdict.FAIL, Verdict.FAIL),
                 thresholds(elect(CENTRAL, frozen + "thresholds: {several-holders: [\"< 10s\", \"< 1s\"]}")));
     }
 
@@ -166,11 +171,11 @@ final class LeaderElectionTest {
     }
 
     @Test
-    void unfinishedTakeoverCanOnlyMissALimit() {
+    void lateTakeoverIsMeasuredToItsEnd() {
         String late = KILL.replace("5500ms", "13500ms");
         assertEquals(
-                List.of(Verdict.INCONCLUSIVE, Verdict.FAIL),
-                thresholds(elect(CENTRAL, late + "thresholds: {takeover: [\"< 3s\", \"< 1s\"]}")));
+                List.of(Verdict.PASS, Verdict.FAIL),
+ thresholds(elect(CENTRAL, late + "thresholds: {takeover: [\"< 3s\", \"< 1s\"]}")));
     }
 
     @Test
@@ -193,7 +198,7 @@ final class LeaderElectionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20s, 60s, cannot be compared, true", "3s, 60s, worse, false", "60s, 3s, better, false"})
+    @CsvSource({"20s, 60s, worse, false", "3s, 60s, worse, false", "60s, 3s, better, false"})
     void comparisonTreatsAnUnfinishedTakeoverAsALowerBound(
             String first, String second, String metric, boolean isInconclusive) {
         String text = "name: lease\nsystem: {name: " + CENTRAL

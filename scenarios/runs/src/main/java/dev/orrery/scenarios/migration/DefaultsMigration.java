@@ -136,15 +136,15 @@ final class DefaultsMigration {
         language.tryToRead(root, problems);
         YamlNode next = root;
         for (Problem problem : problems.sorted()) {
-            if (problem.code() == ProblemCode.NEEDS_ANOTHER_KEY) {
+            switch (problem.code()) { case NEEDS_ANOTHER_KEY -> {
                 for (String path : List.of("system.options", "workload", "workload.options")) {
                     next = changed(next, path, keys -> without(keys, problem));
                 }
-            } else if (problem.code() == ProblemCode.GIVEN_TWICE) {
-                next = changed(next, "network.distances", distances -> without(distances, problem));
-            } else if (problem.code() == ProblemCode.MISSING_DISTANCE) {
-                next = changed(next, "network.distances", distances -> withAllPairs(distances, root));
             }
+case GIVEN_TWICE -> next = changed(next, "network.distances", distances -> without(distances, problem));
+case MISSING_DISTANCE -> next = changed(next, "network.distances", distances -> withAllPairs(distances, root));
+default -> {}
+}
         }
         return next.equals(root) ? root : withoutRejectedKeys(next, language);
     }
