@@ -1,5 +1,8 @@
 package dev.orrery.scenarios.defaults;
 
+import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.Runs;
 import static dev.orrery.scenarios.defaults.DefaultsTest.run;
 import static dev.orrery.scenarios.defaults.DefaultsTest.valid;
 import static java.util.Objects.requireNonNull;
@@ -122,17 +125,21 @@ final class WrittenFaultsTest {
         assertFalse(hasFault(run(RAFT + "duration: 3s\nnemesis: {profile: crashes, targets: [halted]}", 1)), "seed 1");
     }
 
-    @Test
+@Test
     void seedsInWhichAFaultTookPlaceKeepTheirRuns() {
         for (long seed = 1; seed <= 100; seed++) {
-            RunResult stored = run(ReleaseDefaults.mark(RARE_FAULTS, "0.7.0"), seed);
+            RunResult stored = untilTheDuration(ReleaseDefaults.mark(RARE_FAULTS, "0.7.0"), seed);
             if (stored.plan().warnings(FaultWarning.Topic.FAULT).isEmpty()) {
                 assertEquals(
                         stored.extent().digest(),
-                        run(RARE_FAULTS, seed).extent().digest(),
+                        untilTheDuration(RARE_FAULTS, seed).extent().digest(),
                         "seed " + seed);
             }
         }
+    }
+
+    private static RunResult untilTheDuration(String text, long seed) {
+        return Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(seed), RunOptions.DEFAULT.runsOn(false)).result();
     }
 
     @Test
