@@ -84,7 +84,7 @@ public final class OpenQuestions {
             }
         }
         Heal heal = scenario.faults().heal();
-        if (heal != null && played.course() instanceof Course.OfWorkload course) {
+        if (heal != null && heal.at() < played.endedAt() && played.course() instanceof Course.OfWorkload course) {
             WorkloadJudge.healChecks(heal, played, course, run.requests())
                     .values()
                     .forEach(check -> checks.add(check.apply(played.endedAt())));
