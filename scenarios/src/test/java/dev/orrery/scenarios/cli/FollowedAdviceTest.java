@@ -91,7 +91,12 @@ final class FollowedAdviceTest {
                         "to keep them together, use 'groups'",
                         RAFT + "faults: [{partition: [n1, n2], at: 1s, for: 1s}]",
                         "faults.0.partition={shape: groups, groups: [[n1, n2], [n3]]}"),
-                advice("start it earlier, or raise 'duration'", RAFT + "faults: [{kill: [n1, n2], at: 7s, for: 1500ms}, {pause: n3, when: {event: leader-elected, after: 8s}, for: 1s}]", "faults.1.when.after=2s", "duration=12s"),
+                advice(
+                        "start it earlier, or raise 'duration'",
+                        RAFT
+                                + "faults: [{kill: [n1, n2], at: 7s, for: 1500ms}, {pause: n3, when: {event: leader-elected, after: 8s}, for: 1s}]",
+                        "faults.1.when.after=2s",
+                        "duration=12s"),
                 advice(
                         "list read-your-writes and monotonic-reads",
                         RING.replace("nodes: 4", "nodes: 4, options: {read-quorum: 1}"),
@@ -145,7 +150,11 @@ final class FollowedAdviceTest {
                         early,
                         "warm-up=500ms",
                         "thresholds={unavailable: {limit: '< 2s', from: 3s}}"),
-                advice("set 'duration' above", RAFT.replace("rate: 20/s", "stages: [{rate: 20/s, for: 6s}, {rate: 40/s, for: 6s}]") + "thresholds: {answered: '> 50%'}", "duration=13s"),
+                advice(
+                        "set 'duration' above",
+                        RAFT.replace("rate: 20/s", "stages: [{rate: 20/s, for: 6s}, {rate: 40/s, for: 6s}]")
+                                + "thresholds: {answered: '> 50%'}",
+                        "duration=13s"),
                 advice(
                         "remove 'from', 'until' and 'zone'",
                         RAFT.replace("raft-kv", "primary-copy")
@@ -254,10 +263,7 @@ final class FollowedAdviceTest {
         List<String> arguments = new ArrayList<>(
                 advice.words().equals(NO_SCHEDULER)
                         ? List.of("sweep", "--seeds=1..1")
-                        : List.of(
-                                "run",
-                                "--seed=1",
-                                "-v"));
+                        : List.of("run", "--seed=1", "-v"));
         arguments.addAll(
                 List.of(file.toString(), "--out", file.resolveSibling("runs").toString()));
         changes.forEach(change -> arguments.add(change.startsWith("--") ? change : "--set=" + change));

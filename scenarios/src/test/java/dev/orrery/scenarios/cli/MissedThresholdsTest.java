@@ -148,7 +148,8 @@ final class MissedThresholdsTest {
                         .out())
                 .get("waited")
                 .findValuesAsString("nanos");
-        // Each failed write read its key for 4 ms, and then waited for half of its remaining time. The slowest successes took a
+        // Each failed write read its key for 4 ms, and then waited for half of its remaining time. The slowest
+        // successes took a
         // second.
         assertEquals(List.of("1502000000", "1502000000", "1502000000"), waits);
     }

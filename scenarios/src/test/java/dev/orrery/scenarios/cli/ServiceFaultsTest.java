@@ -62,7 +62,7 @@ final class ServiceFaultsTest extends ServiceRuns {
         assertEquals(1, result().details().overlaps().size());
     }
 
-        /** The clog holds no message back, so the run is inconclusive. It would fail if the clog reached {@code verify}. */
+    /** The clog holds no message back, so the run is inconclusive. It would fail if the clog reached {@code verify}. */
     @Test
     void healCoversATestThatStartsLater() throws Exception {
         requireRedis();

@@ -157,7 +157,7 @@ final class ShortSummaryTest {
     void outageIsFollowedUntilItMissesItsLimit() throws IOException {
         List<String> lines = orrery(
                 "run", RAFT + "faults: [{kill: [n1, n2, n3], at: 2s}]\nthresholds: {unavailable: '< 10s'}", "--quiet");
- assertTrue(lines.get(0).startsWith("FAILED"), lines::toString);
+        assertTrue(lines.get(0).startsWith("FAILED"), lines::toString);
     }
 
     @Test
@@ -186,8 +186,10 @@ final class ShortSummaryTest {
 
     @Test
     void requestsThatTimeOutStayInTheRowOfTheirFault() throws IOException {
-        List<String> lines =
-                orrery("run", POOL.replace("100/s", "100/s, timeout: 1s") + "faults: [{pause: n1, at: 1s}, {slow: {target: n2, factor: 2}, at: 3s}]");
+        List<String> lines = orrery(
+                "run",
+                POOL.replace("100/s", "100/s, timeout: 1s")
+                        + "faults: [{pause: n1, at: 1s}, {slow: {target: n2, factor: 2}, at: 3s}]");
         assertEquals(200, Integer.parseInt(cell(lines, "1s..3s", "requests")), 10);
     }
 
@@ -280,7 +282,7 @@ final class ShortSummaryTest {
         List<String> lines = orrery(
                 "sweep",
                 "system: {name: raft-kv, nodes: 3}\nduration: 3s\nworkload: register\nfaults: [{pause: leader, for: 100ms, when: {event: leader-elected, after: "
- + at + "}}]",
+                        + at + "}}]",
                 "--seeds",
                 "1..10");
         assertEquals(

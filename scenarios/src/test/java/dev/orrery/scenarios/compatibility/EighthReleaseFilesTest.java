@@ -1,8 +1,5 @@
 package dev.orrery.scenarios.compatibility;
 
-import dev.orrery.scenarios.result.ResultDocument;
-import dev.orrery.scenarios.result.ResultJson;
-import java.io.StringWriter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +8,8 @@ import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.replay.Replay;
+import dev.orrery.scenarios.result.ResultDocument;
+import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.source.ScenarioText;
@@ -65,7 +64,8 @@ final class EighthReleaseFilesTest extends StoredFilesContract {
         RunResult stored = SavedRun.result(files.path("runs/backlog/0x1"));
 
         assertEquals(1, stored.details().overlaps().size());
-        assertTrue(stored.plan().warnings().stream().anyMatch(warning -> warning.key().equals("faults.2")));
+        assertTrue(stored.plan().warnings().stream()
+                .anyMatch(warning -> warning.key().equals("faults.2")));
     }
 
     @Test

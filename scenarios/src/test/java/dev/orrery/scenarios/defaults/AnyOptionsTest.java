@@ -98,7 +98,7 @@ final class AnyOptionsTest {
     void namesOnlyTheSettingThatPreventsRequests() {
         RunResult result = run(
                         "system: {name: raft-kv, options: {election-timeout: 20s..30s, heartbeat: 40ms}}\nworkload: {name: register, timeout: 1s}\nduration: 5s",
- List.of(),
+                        List.of(),
                         1)
                 .result();
         assertEquals(

@@ -80,7 +80,7 @@ final class DecidingDefaultsTest {
         assertEquals(plain.result().thresholds(), faulty.result().thresholds());
     }
 
-@ParameterizedTest
+    @ParameterizedTest
     @CsvSource({"15s, 60s", "25s, 60s", "15s, 28s"})
     void patienceStartsAfterTheLastPartition(String length, String duration) {
         String partition = "{partition: {between: [c1, servers]}, for: " + length;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.defaults;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.Overrides;
@@ -92,9 +92,9 @@ final class DefaultsTest {
     @MethodSource("sample")
     @Tag("slow")
     void samplePasses(String text) {
- RunResult result = run(text, 1);
- // A disk fault does not take place in a system without a disk.
- assertTrue(result.outcome().verdict() == Verdict.PASS || result.hasOnlyOmissions(), "seed 1\n" + text);
+        RunResult result = run(text, 1);
+        // A disk fault does not take place in a system without a disk.
+        assertTrue(result.outcome().verdict() == Verdict.PASS || result.hasOnlyOmissions(), "seed 1\n" + text);
     }
 
     @Tag("long")

@@ -124,8 +124,8 @@ final class GeneratedScenariosTest {
                 ? List.of()
                 : EdnReader.read(edn.toString()).operations().stream()
                         .filter(each -> each.intendedAt() >= SECOND && each.intendedAt() < scenario.duration())
- .toList();
- long[] ok = sent.stream()
+                        .toList();
+        long[] ok = sent.stream()
                 .filter(each -> each.outcome() == Outcome.OK)
                 .mapToLong(each -> each.completedAt() - each.intendedAt())
                 .sorted()

@@ -51,7 +51,11 @@ record NodeViews(FinishedRun run, List<String> seen) {
         FinishedRun run = Runs.run(
                 Subject.of(scenario.withSystem(new SystemSpec(watched, system.nodes(), system.options())), ""),
                 new Seed(seed),
-                RunOptions.LEAN.runsOn(false).keepGoing(true).observer(start).recording(new Recording.Stream(trace, false, false)));
+                RunOptions.LEAN
+                        .runsOn(false)
+                        .keepGoing(true)
+                        .observer(start)
+                        .recording(new Recording.Stream(trace, false, false)));
         SEEN.matcher(trace.toString(StandardCharsets.UTF_8)).results().forEach(event -> seen.add(event.group()));
         return new NodeViews(run, seen);
     }

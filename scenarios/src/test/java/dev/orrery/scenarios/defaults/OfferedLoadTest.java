@@ -70,8 +70,8 @@ final class OfferedLoadTest {
     void deadBackendFailsAQuarterOfTheRequestsThatTimeOutBeforeItsRestart() {
         FinishedRun run = run(
                 "system: {name: load-balancer, servers: 4}\nduration: 10s\nworkload: {name: requests, rate: 200/s, timeout: 1s}\n"
- + "faults: [{kill: n2, at: 2s, for: 5s}]");
- assertEquals(4 * 200 / 4, run.result().requests().counts().failed());
+                        + "faults: [{kill: n2, at: 2s, for: 5s}]");
+        assertEquals(4 * 200 / 4, run.result().requests().counts().failed());
     }
 
     @Test

@@ -36,7 +36,8 @@ final class StaleLeaderTest {
                 List<String> writers = run.history().operations().stream()
                         .filter(each -> each.f().equals("write")
                                 && each.outcome() == Operation.Outcome.OK
-                                && each.invokedAt() > 2_000_000_000L && each.completedAt() < 6_000_000_000L)
+                                && each.invokedAt() > 2_000_000_000L
+                                && each.completedAt() < 6_000_000_000L)
                         .map(Operation::client)
                         .distinct()
                         .toList();

@@ -1,8 +1,5 @@
 package dev.orrery.scenarios.defaults;
 
-import dev.orrery.scenarios.run.observe.RunOptions;
-import dev.orrery.scenarios.run.Subject;
-import dev.orrery.scenarios.run.Runs;
 import static dev.orrery.scenarios.defaults.DefaultsTest.run;
 import static dev.orrery.scenarios.defaults.DefaultsTest.valid;
 import static java.util.Objects.requireNonNull;
@@ -19,6 +16,9 @@ import dev.orrery.scenarios.result.ExecutedPlan;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.Runs;
+import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.random.Seed;
 import java.util.List;
@@ -125,7 +125,7 @@ final class WrittenFaultsTest {
         assertFalse(hasFault(run(RAFT + "duration: 3s\nnemesis: {profile: crashes, targets: [halted]}", 1)), "seed 1");
     }
 
-@Test
+    @Test
     void seedsInWhichAFaultTookPlaceKeepTheirRuns() {
         for (long seed = 1; seed <= 100; seed++) {
             RunResult stored = untilTheDuration(ReleaseDefaults.mark(RARE_FAULTS, "0.7.0"), seed);
@@ -139,7 +139,8 @@ final class WrittenFaultsTest {
     }
 
     private static RunResult untilTheDuration(String text, long seed) {
-        return Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(seed), RunOptions.DEFAULT.runsOn(false)).result();
+        return Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(seed), RunOptions.DEFAULT.runsOn(false))
+                .result();
     }
 
     @Test

@@ -61,7 +61,7 @@ final class LeaderElectionTest {
         return leaders(result).terms().stream().map(LockTerm::end).toList();
     }
 
-        /** Returns the outages after the first election. */
+    /** Returns the outages after the first election. */
     private static List<Outage> laterOutages(RunResult result) {
         return result.outages().stream().filter(outage -> outage.from() > 0).toList();
     }
@@ -79,7 +79,7 @@ final class LeaderElectionTest {
         assertEquals(Verdict.PASS, result.outcome().verdict());
         assertEquals(List.of(End.NONE), ends(result));
         assertEquals(List.of(), laterOutages(result));
- assertEquals(0, result.operations().fail());
+        assertEquals(0, result.operations().fail());
     }
 
     @ParameterizedTest
@@ -128,7 +128,7 @@ final class LeaderElectionTest {
         assertEquals(List.of(), leaders(result).needlessLosses(0, ALWAYS));
         assertEquals(
                 List.of(39L),
- laterOutages(result).stream()
+                laterOutages(result).stream()
                         .map(outage -> (long) (outage.from() / SECOND))
                         .toList());
     }
@@ -146,8 +146,8 @@ final class LeaderElectionTest {
     @Test
     void overlapIsMeasuredPastTheDuration() {
         String frozen = "faults: [{pause: {role: holder}, at: 5500ms, for: 1m}]\nchecks: [fencing-monotonic]\n";
- assertEquals(
- List.of(Verdict.FAIL, Verdict.FAIL),
+        assertEquals(
+                List.of(Verdict.FAIL, Verdict.FAIL),
                 thresholds(elect(CENTRAL, frozen + "thresholds: {several-holders: [\"< 10s\", \"< 1s\"]}")));
     }
 
@@ -175,7 +175,7 @@ final class LeaderElectionTest {
         String late = KILL.replace("5500ms", "13500ms");
         assertEquals(
                 List.of(Verdict.PASS, Verdict.FAIL),
- thresholds(elect(CENTRAL, late + "thresholds: {takeover: [\"< 3s\", \"< 1s\"]}")));
+                thresholds(elect(CENTRAL, late + "thresholds: {takeover: [\"< 3s\", \"< 1s\"]}")));
     }
 
     @Test

@@ -76,9 +76,12 @@ final class LockZonesTest {
     @Test
     void electionHasOnlyTheOutageOfItsTakeover() {
         RunResult result = inZones(RAFT, "leader-election", "faults: [{kill: holder, at: 8s}]");
- assertEquals(
- List.of(""),
- ZoneOutages.andOverall(result).stream().filter(outage -> outage.from() > 0).map(Outage::scope).toList());
+        assertEquals(
+                List.of(""),
+                ZoneOutages.andOverall(result).stream()
+                        .filter(outage -> outage.from() > 0)
+                        .map(Outage::scope)
+                        .toList());
     }
 
     @ParameterizedTest

@@ -5,7 +5,6 @@ import static dev.orrery.scenarios.migration.ScenarioMigration.withDefault;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.Problem;
-import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.Problems;
 import dev.orrery.scenarios.language.YamlNode;
 import dev.orrery.scenarios.language.YamlNode.Entry;
@@ -136,15 +135,17 @@ final class DefaultsMigration {
         language.tryToRead(root, problems);
         YamlNode next = root;
         for (Problem problem : problems.sorted()) {
-            switch (problem.code()) { case NEEDS_ANOTHER_KEY -> {
-                for (String path : List.of("system.options", "workload", "workload.options")) {
-                    next = changed(next, path, keys -> without(keys, problem));
+            switch (problem.code()) {
+                case NEEDS_ANOTHER_KEY -> {
+                    for (String path : List.of("system.options", "workload", "workload.options")) {
+                        next = changed(next, path, keys -> without(keys, problem));
+                    }
                 }
+                case GIVEN_TWICE -> next = changed(next, "network.distances", distances -> without(distances, problem));
+                case MISSING_DISTANCE ->
+                    next = changed(next, "network.distances", distances -> withAllPairs(distances, root));
+                default -> {}
             }
-case GIVEN_TWICE -> next = changed(next, "network.distances", distances -> without(distances, problem));
-case MISSING_DISTANCE -> next = changed(next, "network.distances", distances -> withAllPairs(distances, root));
-default -> {}
-}
         }
         return next.equals(root) ? root : withoutRejectedKeys(next, language);
     }

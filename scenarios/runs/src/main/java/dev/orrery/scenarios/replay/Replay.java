@@ -77,13 +77,13 @@ public sealed interface Replay {
         if (end == null || end.at() >= subject.scenario().duration()) {
             Replay whole = upTo(Long.MAX_VALUE, file, subject, progress);
             // A run that was interrupted after its duration ended sooner than the repeated one.
- if (end != null
+            if (end != null
                     && end.at() > subject.scenario().duration()
                     && whole instanceof Different different
                     && different.recorded().contains("\"k\":\"end\"")) {
- return upTo(end.events(), file, subject, progress);
- }
- return whole;
+                return upTo(end.events(), file, subject, progress);
+            }
+            return whole;
         }
         Replay replay = upTo(end.events(), file, subject, progress);
         // An event that throws is not counted, so the repeated run may have stopped just before it.
