@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Correct systems get their pass from scenarios that nobody has fitted to the checks. */
+/** Correct systems pass plain scenarios whose duration and heal are not fitted to the checks. */
 @Tag("seeds")
 @Tag("slow")
 final class UnfittedScenariosTest {
