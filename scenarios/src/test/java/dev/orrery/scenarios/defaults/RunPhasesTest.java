@@ -89,6 +89,55 @@ final class RunPhasesTest {
                 """.formatted(rate, victims));
     }
 
+    @ParameterizedTest
+    @CsvSource({"n1, PASS", "'n1, n2', INCONCLUSIVE"})
+    void lateKillIsFollowedUntilRareKeysShowIt(String victims, Verdict expected) {
+        assertVerdict(expected, """
+                system: {name: dynamo-kv, nodes: 5}
+                duration: 5s
+                workload: {name: mv-register, keys: 100, rate: 50/s}
+                faults: [{kill: [%s], at: 4900ms}]
+                """.formatted(victims));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'n1, n2', PASS", "'n1, n2, n3', INCONCLUSIVE"})
+    void lateKillIsFollowedBeyondTheLeadersLease(String victims, Verdict expected) {
+        assertVerdict(expected, """
+                system: {name: redlock, servers: 5, options: {prolong: true}}
+                duration: 5s
+                workload: leader-election
+                faults: [{kill: [%s], at: 4s}]
+                """.formatted(victims));
+    }
+
+    @Test
+    void lockThatNoClientReachesIsNotDeadlocked() {
+        assertVerdict(Verdict.INCONCLUSIVE, """
+                system: central-lock
+                duration: 10s
+                workload: {name: critical-section, clients: 3}
+                faults: [{partition: n1, at: 4s}]
+                """);
+    }
+
+    @Test
+    void defaultTimeoutLetsRequestsWaitForALease() {
+        assertVerdict(Verdict.PASS, """
+                system: {name: redlock, options: {ttl: 3s}}
+                duration: 10s
+                workload: {name: critical-section, clients: 3}
+                faults: [{kill: holder, at: 4s}]
+                thresholds: {failed: "<= 0%"}
+                """);
+    }
+
+    @Test
+    void attemptsAreCountedUntilTheDuration() {
+        RunResult result = run(RAFT + "faults: [{kill: [n1, n2], at: 5s}]", 1);
+        assertEquals(600, result.attempts().operations(), 100);
+    }
+
     @Test
     void healthyRunEndsAtItsDuration() {
         assertEquals(6 * SECOND, run(RAFT, 1).extent().virtualNanos());

@@ -61,11 +61,6 @@ final class LeaderElectionTest {
         return leaders(result).terms().stream().map(LockTerm::end).toList();
     }
 
-    /** Returns the outages after the first election. */
-    private static List<Outage> laterOutages(RunResult result) {
-        return result.outages().stream().filter(outage -> outage.from() > 0).toList();
-    }
-
     private static void assertTakeover(double min, double max, RunResult result) {
         double seconds =
                 leaders(result).longestTakeover(0, ALWAYS).orElseThrow().nanos() / SECOND;
@@ -78,7 +73,7 @@ final class LeaderElectionTest {
         RunResult result = elect(system, "clock: {drift: 1000ppm}");
         assertEquals(Verdict.PASS, result.outcome().verdict());
         assertEquals(List.of(End.NONE), ends(result));
-        assertEquals(List.of(), laterOutages(result));
+        assertEquals(List.of(), result.outages());
         assertEquals(0, result.operations().fail());
     }
 
@@ -128,7 +123,7 @@ final class LeaderElectionTest {
         assertEquals(List.of(), leaders(result).needlessLosses(0, ALWAYS));
         assertEquals(
                 List.of(39L),
-                laterOutages(result).stream()
+                result.outages().stream()
                         .map(outage -> (long) (outage.from() / SECOND))
                         .toList());
     }
@@ -140,7 +135,7 @@ final class LeaderElectionTest {
 
     @Test
     void workThatTheEndOfTheRunInterruptsIsNoOutage() {
-        assertEquals(List.of(), laterOutages(withoutTheStore(false, "60s")));
+        assertEquals(List.of(), withoutTheStore(false, "60s").outages());
     }
 
     @Test

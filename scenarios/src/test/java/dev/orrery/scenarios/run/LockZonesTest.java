@@ -79,7 +79,6 @@ final class LockZonesTest {
         assertEquals(
                 List.of(""),
                 ZoneOutages.andOverall(result).stream()
-                        .filter(outage -> outage.from() > 0)
                         .map(Outage::scope)
                         .toList());
     }

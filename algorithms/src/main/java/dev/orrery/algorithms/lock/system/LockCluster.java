@@ -33,6 +33,7 @@ final class LockCluster implements Cluster, ClusterHooks {
     private final LockRules rules;
     private final LockRules holderRules;
     private final Set<NodeId> running = new TreeSet<>();
+    private final Set<NodeId> clients = new TreeSet<>();
     private final TermRecorder terms;
     private final LeaseTimes lease;
     private final NodeConditions conditions = new NodeConditions(this::lackOfQuorum);
@@ -80,6 +81,7 @@ final class LockCluster implements Cluster, ClusterHooks {
         SectionClient client =
                 new SectionClient(host, algorithm.lock(host, driver), resource, reentrant, retryNanos, holderRules);
         client.releaseOnStop(releasesOnStop);
+        clients.add(host.self());
         return client;
     }
 
@@ -98,15 +100,22 @@ final class LockCluster implements Cluster, ClusterHooks {
         return Observer.all(terms, conditions, new QuorumRecorder(this::hasQuorum));
     }
 
-    /** Peers are no lock service: a lock that waits for a dead peer is deadlocked. */
+    /** Returns whether the clients have a lock service. Peers are none: a lock that waits for a dead peer is deadlocked. */
     private boolean hasQuorum() {
         if (!byMajority && running.size() != 1) {
             return true;
+        }
+        if (!clients.isEmpty() && clients.stream().noneMatch(this::reachesAServer)) {
+            return false;
         }
         List<List<NodeId>> groups = electorates();
         return groups.isEmpty()
                 ? conditions.hasMajority(running)
                 : groups.stream().anyMatch(conditions::hasMajority);
+    }
+
+    private boolean reachesAServer(NodeId client) {
+        return running.stream().anyMatch(server -> terms.isConnected(client, server));
     }
 
     @Override

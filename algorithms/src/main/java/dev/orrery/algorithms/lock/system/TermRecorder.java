@@ -146,9 +146,10 @@ final class TermRecorder implements Observer {
         return simulation == null || simulation.process(server) != null;
     }
 
-    private boolean isConnected(NodeId holder, NodeId other) {
+    /** Returns whether a client can exchange messages with another node. */
+    boolean isConnected(NodeId client, NodeId other) {
         Simulation observed = simulation;
-        return observed == null || (observed.canReach(holder, other) && observed.canReach(other, holder));
+        return observed == null || (observed.canReach(client, other) && observed.canReach(other, client));
     }
 
     private void close(NodeId node, End end, long at) {

@@ -19,7 +19,7 @@ final class DefaultWaits {
 
     /** Returns the nanoseconds that a heal allows. A failover can start a timer again, and a client may first wait for a lost request. */
     static long convergeWithin(SystemSpec system, WorkloadSpec workload) {
-        long timer = system.longestDuration(option -> option.name().matches(FAILOVER_TIMERS));
+        long timer = failoverTimer(system);
         return Math.max(HealKeys.CONVERGE_NANOS, Math.max(repeated(timer, 3), repeated(workload.timeout(), 2)));
     }
 
@@ -35,19 +35,25 @@ final class DefaultWaits {
                                 repeated(
                                         driver.attemptTimeoutNanos(),
                                         Math.max(1, driver.retry().maxAttempts()))),
-                        thresholds.stream()
-                                .filter(limit -> limit.metric().kind().isLatency())
-                                .mapToLong(limit -> allowedWait(limit, duration)))
+                        thresholds.stream().mapToLong(limit -> allowedWait(limit, system, duration)))
                 .max()
                 .orElseThrow();
         return Math.max(workload.timeout(), repeated(longest, 2));
     }
 
-    /** A mean allows a few requests to wait for much longer than its limit. */
-    private static long allowedWait(Threshold limit, long duration) {
+    /** A mean allows a few requests to wait for much longer than its limit, and a percentage allows them to wait for a failover. */
+    private static long allowedWait(Threshold limit, SystemSpec system, long duration) {
+        MetricKind kind = limit.metric().kind();
+        if (!kind.isLatency()) {
+            return kind.isShare() && !limit.expectsHarm() ? failoverTimer(system) : 0;
+        }
         long nanos =
                 limit.limit().min(BigDecimal.valueOf(Scenario.MAX_DURATION)).longValue();
-        return limit.metric().kind() == MetricKind.MEAN ? Math.max(nanos, duration) : nanos;
+        return kind == MetricKind.MEAN ? Math.max(nanos, duration) : nanos;
+    }
+
+    private static long failoverTimer(SystemSpec system) {
+        return system.longestDuration(option -> option.name().matches(FAILOVER_TIMERS));
     }
 
     private static long retries(SystemSpec system) {

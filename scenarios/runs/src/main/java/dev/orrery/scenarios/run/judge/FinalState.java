@@ -57,6 +57,18 @@ final class FinalState {
         return !findings.isEmpty() && findings.stream().noneMatch(this::hadItsTime);
     }
 
+    /** Returns whether the verdict may change, because requests have still failed, or none has succeeded, in the later half of the time since an event. */
+    boolean mayChangeSince(long event) {
+        if (isAllowed(FinalState::isAboutOutages, "") || RecoveryTime.of(played).isSpentBetween(event, end)) {
+            return false;
+        }
+        long halfway = event + (end - event) / 2;
+        List<Request> latest = run.requests().withoutLostRaces().stream()
+                .filter(request -> request.dueAt() >= event && request.endedAt() >= halfway)
+                .toList();
+        return latest.stream().noneMatch(Request::succeeded) || latest.stream().anyMatch(Request::missed);
+    }
+
     /**
      * Returns the verdict; empty if the system works at the end, or the scenario allows that it does not.
      *

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.run.judge;
 
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Verdict;
@@ -22,6 +23,8 @@ public final class OpenQuestions {
     /** The time after its duration in which a run follows a limited value under the same faults. */
     private static final long FOLLOWED_NANOS = 30_000_000_000L;
 
+    private static final List<String> LEASES = List.of("lease", "ttl");
+
     private OpenQuestions() {}
 
     /** Returns how a run has to continue, given the run so far. */
@@ -40,20 +43,28 @@ public final class OpenQuestions {
         boolean isOpen = unfinished.stream()
                         .anyMatch(limit ->
                                 ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
-                || (hasWorked && (followsFault(played) || hasOpenCheck(run)));
+                || (hasWorked && (followsFault(run) || hasOpenCheck(run)));
         return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
     }
 
-    /** Returns whether a fault that outlasts the duration is yet to end, or requests have had no time to show what it did. */
-    private static boolean followsFault(PlayedRun played) {
-        return played.faults().executed().stream()
+    /** Returns whether a fault outlasts the duration, and the requests are yet to show that the system works since its last change. */
+    private static boolean followsFault(MeasuredRun run) {
+        PlayedRun played = run.played();
+        List<ExecutedFault> outlasting = played.faults().executed().stream()
                 .filter(fault -> fault.remains() || fault.until() >= played.measuredUntil())
+                .toList();
+        if (outlasting.isEmpty()) {
+            return false;
+        }
+        long change = outlasting.stream()
                 .mapToLong(fault -> RecoveryTime.lastChange(fault, played))
-                .max()
-                .stream()
-                .anyMatch(change -> played.endedAt() - change < 2 * Unrecovered.bound(played)
-                        || played.clients().ledger().all().stream()
-                                .noneMatch(request -> request.dueAt() >= change && request.isFinished()));
+                .reduce(0, Math::max);
+        // A holder works on without its lock service until its lease expires.
+        long lease = outlasting.stream().anyMatch(ExecutedFault::remains)
+                ? played.scenario().system().longestDuration(option -> LEASES.contains(option.name()))
+                : 0;
+        return played.endedAt() - change - 2 * Unrecovered.bound(played) < lease
+                || new FinalState(run).mayChangeSince(change);
     }
 
     /** Returns whether the system has yet to recover, although it has missed no deadline. */

@@ -100,7 +100,7 @@ public record ReportFigures(
                 outages.partial(impact),
                 impact,
                 ClientsByZone.of(played, requests),
-                AttemptFigures.of(history, played.clients().retries(), scenario.fixedWarmUp(), end),
+                AttemptFigures.of(history, played.clients().retries(), scenario.fixedWarmUp(), played.measuredUntil()),
                 FaultReport.of(played),
                 messages(played),
                 MetricFigures.of(played.system().metrics(), end),

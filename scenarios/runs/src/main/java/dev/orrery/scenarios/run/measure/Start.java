@@ -38,7 +38,7 @@ final class Start {
         for (Request request : requests) {
             if (request.succeeded() && request.dueAt() >= firstSuccess && request.dueAt() < until) {
                 later++;
-                muchFaster += 2 * request.latency() < firstSuccess - firstDue ? 1 : 0;
+                muchFaster += 2 * (request.latency() - request.workNanos()) < firstSuccess - firstDue ? 1 : 0;
             }
         }
         return 2 * muchFaster > later ? firstSuccess : 0;
