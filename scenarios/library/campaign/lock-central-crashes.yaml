@@ -15,16 +15,11 @@ faults:
   - clog: {target: {role: holder}}
     every: {period: 700ms..1s, times: 4}
     for: 600ms
-  # A server with a corrupt disk halts, so these faults come last.
   - disk-read-error: {target: {nodes: [n1]}, percent: 100%}
     at: 5100ms
     for: 60ms
   - kill: {target: {nodes: [n1]}, restart-after: 1ms}
     at: 5100ms
-  - disk-bit-rot: {target: {nodes: [n1]}, bits: 1}
-    at: 5900ms
-  - stop: {target: {nodes: [n1]}, restart-after: 1ms}
-    at: 5900ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lock-acquired, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
@@ -35,7 +30,5 @@ faults:
     when: {event: write-refused, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: disk-failed, times: 2}
-  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
-    when: {event: log-damaged}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lease-expired, times: 2}

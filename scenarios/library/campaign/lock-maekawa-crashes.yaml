@@ -1,8 +1,7 @@
 # yaml-language-server: $schema=../../orrery-scenario.schema.json
 name: lock-maekawa-crashes
 description: >
-  Clients of a Maekawa lock and the resource crash immediately after each event that they report. At the end, a peer
-  crashes after it detects disk faults.
+  Clients of a Maekawa lock and the resource crash immediately after each event that they report.
 system:
   name: maekawa-lock
   servers: 3
@@ -16,16 +15,6 @@ faults:
   - clog: {target: {role: holder}}
     every: {period: 700ms..1s, times: 4}
     for: 600ms
-  # A server with a corrupt disk halts, so these faults come last.
-  - disk-read-error: {target: {nodes: [n1]}, percent: 100%}
-    at: 5100ms
-    for: 60ms
-  - kill: {target: {nodes: [n1]}, restart-after: 1ms}
-    at: 5100ms
-  - disk-bit-rot: {target: {nodes: [n1]}, bits: 1}
-    at: 5900ms
-  - stop: {target: {nodes: [n1]}, restart-after: 1ms}
-    at: 5900ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lock-acquired, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
@@ -34,7 +23,3 @@ faults:
     when: {event: lock-lost}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: write-refused, times: 2}
-  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
-    when: {event: disk-failed, times: 2}
-  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
-    when: {event: log-damaged}

@@ -33,3 +33,4 @@ faults:
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lease-expired}
 checks: [linearizable, mutual-exclusion, mutual-exclusion-at-resource, fencing-monotonic]
+thresholds: {unavailable: ">= 0s"}

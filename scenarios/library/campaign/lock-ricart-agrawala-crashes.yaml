@@ -49,3 +49,5 @@ faults:
     when: {event: lease-expired}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: peer-left-out}
+# A peer that was left out or has halted never serves its client again.
+thresholds: {answered: "<= 100%"}

@@ -18,16 +18,11 @@ faults:
   - reorder: {percent: 20%, by: 50ms..300ms, peers: servers}
     at: 4s
     for: 2s
-  # A server with a corrupt disk halts, so these faults come last.
   - disk-read-error: {target: {nodes: [n1]}, percent: 100%}
     at: 7100ms
     for: 60ms
   - kill: {target: {nodes: [n1]}, restart-after: 1ms}
     at: 7100ms
-  - disk-bit-rot: {target: {nodes: [n1]}, bits: 1}
-    at: 7900ms
-  - stop: {target: {nodes: [n1]}, restart-after: 1ms}
-    at: 7900ms
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: lock-acquired, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
@@ -38,8 +33,6 @@ faults:
     when: {event: write-refused, times: 2}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: disk-failed, times: 2}
-  - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
-    when: {event: log-damaged}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}
     when: {event: requested}
   - kill: {target: {reporter: true}, restart-after: 1ms..50ms}

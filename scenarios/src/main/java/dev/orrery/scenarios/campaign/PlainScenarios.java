@@ -90,7 +90,9 @@ final class PlainScenarios {
     /** Returns the keys for a light load with every operation, including those that the default mix omits. */
     private static String load(WorkloadProvider workload, Map<String, Long> mix) {
         // With more clients that start simultaneously, the votes of Redlock can split in every period by chance.
-        String keys = (WorkloadHooks.of(workload).setsOwnPace() ? ", clients: 2" : ", clients: 4, think: 20ms..200ms")
+        String keys = (WorkloadHooks.of(workload).setsOwnPace()
+                        ? ", clients: 2"
+                        : ", clients: 4, think: 20ms..200ms, timeout: 1s")
                 + (WorkloadHooks.of(workload).ignoredKeys().contains("keys") ? "" : ", keys: 100");
         return mix.containsValue(0L) ? keys + ", mix: {" + String.join(": 1, ", mix.keySet()) + ": 1}" : keys;
     }

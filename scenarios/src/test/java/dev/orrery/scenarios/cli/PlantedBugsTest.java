@@ -109,6 +109,8 @@ final class PlantedBugsTest {
             // The servers cannot distinguish a damaged last record from an unfinished write, so they do not survive
             // damaged disks.
             case "bugs/paxos-promise-forgotten", "bugs/paxos-own-value-kept" -> nemesis("crashes");
+            // A crashed peer blocks this lock for ever, and Redlock's stores restart without their keys.
+            case "bugs/lock-ties-by-timestamp-only", "bugs/lock-release-deletes-anything" -> nemesis("partitions");
             // The profile all does not include changes of membership.
             case "bugs/ring-serves-too-early" -> nemesis("membership");
             case "bugs/raft-joint-one-half" -> MEMBERS_CHANGE_AND_LOSE_TOUCH;
