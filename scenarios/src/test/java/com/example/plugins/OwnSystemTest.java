@@ -72,7 +72,8 @@ final class OwnSystemTest {
         Metrics.record(recorded.histogram("lag", ""), 10_000_000);
         OwnMetrics own = new OwnMetrics(recorded, 1);
         Metric median = own.usual().get(0);
-        assertEquals(isTooNear, own.isTooNear(median, own.value(median).orElseThrow(), BigDecimal.valueOf(limit)));
+        BigDecimal value = own.value(median).orElseThrow();
+        assertEquals(isTooNear, Math.abs(value.longValue() - limit) <= own.rounding(median, value));
     }
 
     /** The first of 100 requests for one key is the only miss. */

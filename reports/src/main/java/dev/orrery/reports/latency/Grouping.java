@@ -5,7 +5,6 @@ import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
@@ -27,7 +26,7 @@ final class Grouping {
 
     /** Returns the metrics of each group, given the index of each request's group, or -1 for none. */
     List<RequestGroup> by(List<String> names, IntUnaryOperator groupOf) {
-        return by(names, groupOf, (name, latencies) -> {});
+        return by(names, groupOf, (_, _) -> {});
     }
 
     /** Returns the metrics of some requests. */
@@ -37,7 +36,7 @@ final class Grouping {
 
     /** Also shows each group's latencies to a visitor, because they are too large to keep. */
     List<RequestGroup> by(
-            List<String> names, IntUnaryOperator groupOf, BiConsumer<String, LatencyDistribution> visitor) {
+            List<String> names, IntUnaryOperator groupOf, BiConsumer<RequestGroup, LatencyDistribution> visitor) {
         Tally[] tallies = names.stream().map(name -> new Tally()).toArray(Tally[]::new);
         for (ObjIntConsumer<Tally> pass : List.<ObjIntConsumer<Tally>>of(Tally::count, Tally::collect)) {
             for (int request = 0; request < table.size(); request++) {
@@ -50,8 +49,7 @@ final class Grouping {
         List<RequestGroup> groups = new ArrayList<>();
         for (Tally tally : tallies) {
             String name = names.get(groups.size());
-            LatencyDistribution latencies = tally.latencies();
-            visitor.accept(name, latencies);
+            LatencyDistribution latencies = LatencyDistribution.owning(tally.successes, tally.failures);
             groups.add(new RequestGroup(
                     name,
                     new RequestCounts(tally.ok, 0, tally.failed, tally.unknown, 0, 0, 0),
@@ -59,11 +57,12 @@ final class Grouping {
                     latencies.count() == 0 ? 0 : latencies.quantile(0.95),
                     tally.busy,
                     tally.atLeastFrom));
+            visitor.accept(groups.getLast(), latencies);
         }
         return groups;
     }
 
-    /** One group's requests. They are counted first, so that their array has the exact size. */
+    /** One group's requests. They are counted first, so that their arrays have the exact size. */
     private final class Tally {
         long ok;
         long failed;
@@ -71,10 +70,9 @@ final class Grouping {
         double busy;
         long atLeastFrom = Long.MAX_VALUE;
         int timedSuccesses;
-        int withDuration;
-
-        /** Each duration times two, plus one for a success, so that one sort also finds the median success. */
-        long[] marked = {};
+        int timedFailures;
+        long[] successes = {};
+        long[] failures = {};
 
         void count(int request) {
             switch (table.outcome(request)) {
@@ -84,33 +82,26 @@ final class Grouping {
             }
             busy += (double) Math.max(0, durations.applyAsLong(request));
             if (durations.applyAsLong(request) >= 0) {
-                withDuration++;
+                timedFailures += isSuccess(request) ? 0 : 1;
                 atLeastFrom = table.timedOut(request) ? Math.min(atLeastFrom, table.duration(request)) : atLeastFrom;
-                timedSuccesses += table.outcome(request) == Outcome.OK ? 1 : 0;
+                timedSuccesses += isSuccess(request) ? 1 : 0;
             }
+        }
+
+        /** A request that waits without end may still succeed. */
+        private boolean isSuccess(int request) {
+            return table.outcome(request) == Outcome.OK || durations.applyAsLong(request) == Long.MAX_VALUE;
         }
 
         void collect(int request) {
-            if (durations.applyAsLong(request) >= 0) {
-                marked = marked.length == 0 ? new long[withDuration] : marked;
-                marked[--withDuration] =
-                        2 * durations.applyAsLong(request) + (table.outcome(request) == Outcome.OK ? 1 : 0);
+            long duration = durations.applyAsLong(request);
+            if (duration >= 0 && isSuccess(request)) {
+                successes = successes.length == 0 ? new long[timedSuccesses] : successes;
+                successes[--timedSuccesses] = duration;
+            } else if (duration >= 0) {
+                failures = failures.length == 0 ? new long[timedFailures] : failures;
+                failures[--timedFailures] = duration;
             }
-        }
-
-        /** Returns the latencies, once. As in the ledger, a failure counts only if it took longer than the group's median success. */
-        LatencyDistribution latencies() {
-            Arrays.sort(marked);
-            int untilMedian = (timedSuccesses + 1) / 2;
-            int size = 0;
-            for (long each : marked) {
-                boolean isSuccess = each % 2 == 1;
-                if (isSuccess || untilMedian <= 0) {
-                    marked[size++] = each / 2;
-                }
-                untilMedian -= isSuccess ? 1 : 0;
-            }
-            return LatencyDistribution.owning(marked, size);
         }
     }
 }

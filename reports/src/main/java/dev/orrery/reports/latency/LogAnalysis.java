@@ -7,6 +7,7 @@ import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
@@ -17,10 +18,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -96,10 +97,16 @@ public final class LogAnalysis {
 
     final int stride;
     final List<Threshold> thresholds;
-    final Map<Threshold, BigDecimal> limitedLatencies = new LinkedHashMap<>();
+    final LimitedLatencies limitedLatencies;
 
-    /** The latency limits that the requests without a response would miss if they had waited longer. */
-    final List<Threshold> beyondTimeouts;
+    /** The run's measurement of these requests; null unless they are from a run's history. */
+    final @Nullable Measurement measurement;
+
+    /** The requests that this run counted, including those that its history lacks. */
+    final Measurement.@Nullable Requests measuredRequests;
+
+    /** The latencies of each server, in a form that two logs can compare. */
+    final Map<RequestTable.Server, SymptomTable.Cell> serverLatencies;
 
     final RareNames rareNames;
 
@@ -139,21 +146,25 @@ public final class LogAnalysis {
         parts = table.parts;
         hasTimes = table.hasTimes();
         this.thresholds = List.copyOf(thresholds);
-        beyondTimeouts = thresholds.stream()
-                .filter(threshold -> Timeouts.mayMiss(threshold, table))
-                .toList();
-        maybeLate = Timeouts.outlasting(table, Outages.MIN_NANOS);
+        limitedLatencies =
+                new LimitedLatencies(thresholds.stream().map(Threshold::metric).toList());
+        measurement = table.measurement;
+        measuredRequests = table.measuredRequests;
+        maybeLate = maybeLate(table);
         inProgress = table.inProgress;
         sources = List.copyOf(table.sources);
         duplicates = FileOverlaps.in(table);
         timeline = new Timeline(table);
         Grouping grouping = new Grouping(table, table::duration);
-        List<RequestGroup> numbered =
-                grouping.by(List.copyOf(table.endpoints.keySet()), table::endpoint, this::measure);
+        List<RequestGroup> numbered = grouping.by(
+                List.copyOf(table.endpoints.keySet()),
+                table::endpoint,
+                (group, latencies) -> limitedLatencies.measure(group.name(), group, latencies, table));
         endpoints = numbered.stream()
                 .sorted(Comparator.comparingLong(group -> -group.requests()))
                 .toList();
-        RequestGroup sent = grouping.by(List.of(LatencyFigures.ALL), request -> 0, this::measureAll)
+        RequestGroup sent = grouping.by(
+                        List.of(LatencyFigures.ALL), _ -> 0, (group, latencies) -> measureAll(group, latencies, table))
                 .get(0);
         long dropped = sum(LogSource::dropped);
         total = new RequestGroup(
@@ -188,6 +199,7 @@ public final class LogAnalysis {
         saturation = Saturation.in(table, this);
         incidents = Incidents.in(rows, timeline.windows);
         totalSymptoms = rows.totals();
+        serverLatencies = rows.serverTotals();
         correlation = SymptomTable.correlation(symptoms, count);
         trafficDips = Dips.inTraffic(table, timeline);
         stalls = trafficDips.stream()
@@ -211,19 +223,23 @@ public final class LogAnalysis {
         }
     }
 
-    private void measureAll(String name, LatencyDistribution latencies) {
-        measure(Threshold.ALL_OPERATIONS, latencies);
+    private void measureAll(RequestGroup all, LatencyDistribution latencies, RequestTable table) {
+        limitedLatencies.measure(Threshold.ALL_OPERATIONS, all, latencies, table);
         if (latencies.count() > 0) {
-            percentiles.addAll(new Spectrum(name, latencies).points());
+            percentiles.addAll(new Spectrum(all.name(), latencies).points());
         }
     }
 
-    private void measure(String name, LatencyDistribution latencies) {
-        for (Threshold threshold : thresholds) {
-            if (threshold.metric().kind().isLatency() && threshold.metric().f().equals(name)) {
-                threshold.metric().statistic(latencies).ifPresent(value -> limitedLatencies.put(threshold, value));
-            }
-        }
+    /** Counts the requests that took longer than the shortest unknown outcome that may be a timeout. */
+    private static long maybeLate(RequestTable table) {
+        OptionalLong shortest = table.unanswered.stream()
+                .filter(request -> table.outcome(request) == Outcome.UNKNOWN)
+                .mapToLong(table::duration)
+                .filter(nanos -> nanos >= Outages.MIN_NANOS)
+                .min();
+        return IntStream.range(0, shortest.isEmpty() ? 0 : table.size())
+                .filter(request -> table.duration(request) > shortest.getAsLong())
+                .count();
     }
 
     private static List<ServerLoad> servers(RequestTable table, Grouping grouping) {
@@ -341,13 +357,6 @@ public final class LogAnalysis {
         return group.busyNanos() / timeline.windows.end();
     }
 
-    /** Returns the number of failures that the total's latencies omit, or the endpoints' latencies if they omit more. */
-    long quickFailures() {
-        long timed = Math.min(
-                total.timed(), endpoints.stream().mapToLong(RequestGroup::timed).sum());
-        return total.requests() - timed - sum(source -> source.withoutDuration() + source.dropped());
-    }
-
     /** Returns what was skipped, assumed or missing. */
     List<String> notes() {
         List<String> notes = new ArrayList<>(duplicates);
@@ -356,10 +365,6 @@ public final class LogAnalysis {
         ServerGap.joins(symptoms, windows.size()).ifPresent(notes::add);
         if (inProgress > 0) {
             notes.add("omitted " + Format.count(inProgress, "request") + " in progress at the end");
-        }
-        if (total.timed() > 0 && quickFailures() > 0) {
-            notes.add("the latencies omit " + Format.count(quickFailures(), "failure")
-                    + " faster than the median success; each row uses its own median");
         }
         List<String> joined = endpoints.stream()
                 .map(RequestGroup::name)

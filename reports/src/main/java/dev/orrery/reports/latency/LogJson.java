@@ -4,6 +4,8 @@ import static dev.orrery.reports.document.JsonText.object;
 
 import dev.orrery.reports.log.RequestKind;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.ResultJson;
+import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.version.Version;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.List;
@@ -117,7 +119,14 @@ record LogJson(LogAnalysis log) {
     }
 
     /** Starts a document. */
-    static Map<String, @Nullable Object> document(String format, List<String> findings) {
-        return object("format", format, "v", 1, "orrery", Version.current().toString(), "findings", findings);
+    static Map<String, @Nullable Object> document(
+            String format, List<String> findings, List<RunResult.Threshold> thresholds) {
+        Map<String, @Nullable Object> json =
+                object("format", format, "v", 1, "orrery", Version.current().toString(), "findings", findings);
+        json.put(
+                "verdict",
+                thresholds.isEmpty() ? null : LogReport.worst(thresholds).word());
+        json.put("thresholds", ResultJson.THRESHOLDS.json(thresholds));
+        return json;
     }
 }

@@ -3,7 +3,6 @@ package dev.orrery.reports.latency;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.sim.time.Durations;
 import java.util.List;
 
 /** The HTML form of a {@link LogReport}. */
@@ -20,10 +19,7 @@ final class LogPage {
         }
 
         for (RunResult.Threshold threshold : report.thresholds()) {
-            page.check(
-                    threshold.verdict(),
-                    threshold.name() + " " + threshold.limit() + ": "
-                            + Durations.brief(threshold.value(), threshold.limit()));
+            page.check(threshold.verdict(), LogReport.line(threshold));
         }
         report.plots().stream().limit(1).forEach(page::mainChart);
         report.facts().forEach(fact -> page.tile(fact.name(), fact.value(), fact.detail()));
@@ -44,8 +40,8 @@ final class LogPage {
         page.list(report.sources().stream()
                 .map(source -> source.name() + ": " + source.format() + " (" + source.times() + ")"));
         page.note(
-                "p99 is the latency that 99% of the requests did not exceed. A failed request counts only if it took longer"
-                        + " than the median successful request, so that quick rejections do not make a service look fast."
+                "p99 is the latency that 99% of the requests did not exceed. Each latency is the larger of its values for all requests"
+                        + " and for the successes, so that quick rejections do not make a service look fast."
                         + " Concurrency is the mean number of requests in progress. A server's load is its number of requests"
                         + " divided by the mean of its pool, regardless of weights.");
         page.command("Reproduce", command);

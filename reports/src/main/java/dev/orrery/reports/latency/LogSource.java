@@ -7,7 +7,9 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.history.Operation;
+import dev.orrery.sim.time.Durations;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -40,7 +42,6 @@ public record LogSource(
         boolean omitsTimeouts,
         long dropped,
         long unreadable,
-        long withoutDuration,
         long upgraded,
         boolean isLoadTest,
         boolean appendsRuns,
@@ -94,7 +95,6 @@ public record LogSource(
                 log.omitsTimeouts(),
                 log.dropped(),
                 log.unreadable() + withoutStart,
-                withoutDuration,
                 upgraded,
                 log.isLoadTest(),
                 log.appendsRuns(),
@@ -109,8 +109,16 @@ public record LogSource(
     static LogSource of(String name, TimedHistory recorded) {
         History history = recorded.history();
         List<String> notes = new ArrayList<>();
+        Measurement run = history.measurement();
         notes.add(
-                "a history has no deadlines, warm-up or unsent requests, so each sent operation counts with its own outcome");
+                run == null
+                        ? "this history has no deadlines, warm-up or unsent requests, so each sent operation counts with its own outcome"
+                        : "as in the run, the requests count that were due from " + Durations.brief(run.from())
+                                + " until " + Durations.brief(run.until()));
+        if (run != null && !run.operation().isEmpty()) {
+            notes.add("a limit on latency covers '" + run.operation()
+                    + "', and a sequence of operations is one request in a percentage");
+        }
         Optional.ofNullable(history.reading()).ifPresent(reading -> addIgnored(notes, reading.ignored()));
         long zeros = history.operations().stream()
                 .filter(operation -> operation.completedAt() == operation.intendedAt())
@@ -134,7 +142,6 @@ public record LogSource(
                 /* omitsTimeouts= */ false,
                 /* dropped= */ 0,
                 /* unreadable= */ 0,
-                /* withoutDuration= */ 0,
                 /* upgraded= */ 0,
                 /* isLoadTest= */ false,
                 /* appendsRuns= */ false,
@@ -144,6 +151,11 @@ public record LogSource(
                 /* durationDoubt= */ null,
                 isCoarse,
                 notes);
+    }
+
+    /** Returns the reason for a range that covers some unreadable lines. */
+    static String unreadable(long lines) {
+        return Format.count(lines, "line") + " could not be read: remove any that are not requests";
     }
 
     private static void addIgnored(List<String> notes, Collection<String> fields) {

@@ -11,8 +11,11 @@ import dev.orrery.reports.log.RequestKind;
 import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.log.RunSplitter;
 import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.history.TimedHistory;
+import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
@@ -25,12 +28,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The requests of one or more log files, in 22 bytes each, so that ten million requests have exact percentiles. */
 public final class RequestTable {
@@ -48,8 +53,8 @@ public final class RequestTable {
     private static final int MAX_UNJOINED = 200_000;
 
     private static final int SERVER_NUMBERS = MAX_NAMES + 1;
-    private static final Result SUCCESS = new Result(Outcome.OK, "", RequestKind.SERVED);
-    private static final Result HIT = new Result(Outcome.OK, "", RequestKind.ANSWERED_BY_PROXY);
+    private static final Result SUCCESS = new Result(Outcome.OK, "", RequestKind.SERVED, RequestEnd.ANSWERED);
+    private static final Result HIT = new Result(Outcome.OK, "", RequestKind.ANSWERED_BY_PROXY, RequestEnd.ANSWERED);
 
     /**
      * A server, whose name is empty for the requests that reached no server.
@@ -77,7 +82,7 @@ public final class RequestTable {
         }
     }
 
-    private record Result(Outcome outcome, String status, RequestKind kind) {}
+    private record Result(Outcome outcome, String status, RequestKind kind, RequestEnd end) {}
 
     /** A kind of error. */
     record ErrorKind(String endpoint, String status) {}
@@ -101,13 +106,20 @@ public final class RequestTable {
 
     final List<LogSource> sources = new ArrayList<>();
     final List<FileOverlaps.Range> files = new ArrayList<>();
-    /** The unsuccessful requests without an HTTP or gRPC status. Their clients may have stopped waiting. */
+    /** The unsuccessful requests whose clients may have stopped waiting. */
     final BitSet unanswered = new BitSet();
     /** The nanoseconds beyond which such a request has timed out; negative until they are needed. */
     private long longWait = -1;
 
     /** The number of requests that are omitted, because they were making normal progress at the end of their file. */
     long inProgress;
+
+    /** The run's measurement of these requests; null unless they are from a run's history. */
+    @Nullable
+    Measurement measurement;
+
+    /** The requests that this run counted for these clients. */
+    Measurement.@Nullable Requests measuredRequests;
 
     /** The requests of the current file that never ended. */
     private final List<LoggedRequest> open = new ArrayList<>();
@@ -165,7 +177,7 @@ public final class RequestTable {
             } else {
                 withoutDuration += request.duration() == UNKNOWN && request.outcome() != Outcome.IN_PROGRESS ? 1 : 0;
                 long start = hasTimes ? request.start() + correction : 0;
-                add(request, start);
+                add(request, start, RequestEnd.of(request));
                 log.parts((part, nanos) ->
                         parts.computeIfAbsent(part, unused -> new TimeSeries()).add(start, nanos));
             }
@@ -208,19 +220,45 @@ public final class RequestTable {
         parts.clear();
     }
 
-    /** Adds the operations of a history, as the rows that its CSV export would have. */
-    void read(String name, TimedHistory recorded) {
-        int before = size;
-        for (Operation operation : recorded.history().operations()) {
-            add(LoggedRequest.of(operation), operation.intendedAt());
+    /**
+     * Adds the operations of a history. If a run recorded it, these are the operations that the run measured.
+     *
+     * @param zone the zone of their clients; empty for all clients
+     */
+    void read(String name, TimedHistory recorded, String zone) {
+        History history = recorded.history();
+        Measurement run = history.measurement();
+        Set<Integer> cancelled = new TreeSet<>(run == null ? List.of() : run.cancelled());
+        for (Operation operation : history.operations()) {
+            LoggedRequest request = LoggedRequest.of(operation);
+            if (run == null) {
+                add(request, request.start(), RequestEnd.of(request));
+            } else if (request.start() >= run.from()
+                    && request.start() < run.until()
+                    && !cancelled.contains(operation.index())
+                    && (zone.isEmpty() || zone.equals(history.zoneOf(operation.client())))) {
+                add(request, request.start(), RequestEnd.of(operation, run.timeout()));
+            }
         }
-        last = Math.max(last, recorded.history().lastAt());
-        endFile(LogSource.of(name, recorded), before);
+        if (run != null) {
+            measurement = run;
+            measuredRequests = run.zones().get(zone);
+            first = run.from();
+            until = run.until();
+        }
+        last = Math.max(last, history.lastAt());
+        endFile(LogSource.of(name, recorded), 0);
+    }
+
+    /** Returns the endpoint that a latency covers. In the history of a lock, all operations stand for the wait for the lock. */
+    String limitedEndpoint(Metric metric) {
+        String main = measurement == null ? "" : measurement.operation();
+        return !main.isEmpty() && metric.f().equals(Threshold.ALL_OPERATIONS) ? main : metric.f();
     }
 
     /** Adds requests that a reader has returned. */
     void read(RequestReader log, List<LoggedRequest> requests) {
-        requests.forEach(request -> add(request, request.start()));
+        requests.forEach(request -> add(request, request.start(), RequestEnd.of(request)));
         endFile(LogSource.of("", log, 0, 0, 0), 0);
     }
 
@@ -230,7 +268,7 @@ public final class RequestTable {
         for (LoggedRequest request : open) {
             long waited = last - request.start();
             if (waited > usual) {
-                store(request, request.start(), waited);
+                store(request, request.start(), waited, RequestEnd.UNSTATED);
             } else {
                 inProgress++;
             }
@@ -252,12 +290,12 @@ public final class RequestTable {
                 : Math.min(successes.max(), Math.max(Outages.MIN_NANOS, medians * successes.median()));
     }
 
-    private void add(LoggedRequest request, long start) {
+    private void add(LoggedRequest request, long start, RequestEnd end) {
         last = Math.max(last, start + Math.max(0, request.duration()));
         if (request.outcome() == Outcome.IN_PROGRESS && request.duration() == UNKNOWN) {
             open.add(request);
         } else {
-            store(request, start, request.duration());
+            store(request, start, request.duration(), end);
         }
     }
 
@@ -288,13 +326,13 @@ public final class RequestTable {
         }
     }
 
-    private void store(LoggedRequest request, long start, long duration) {
+    private void store(LoggedRequest request, long start, long duration, RequestEnd end) {
         if (endpoints.size() == MAX_UNJOINED) {
             joinRareNames();
         }
         Result result = request.outcome() == Outcome.OK
                 ? (request.kind() == RequestKind.SERVED ? SUCCESS : HIT)
-                : new Result(request.outcome(), urls.inMessage(request.status()), request.kind());
+                : new Result(request.outcome(), urls.inMessage(request.status()), request.kind(), end);
         store(start, duration, endpointOf.of(request.label()), Server.of(request), result);
         if (!request.message().isEmpty() && messages.size() < MAX_NAMES) {
             messages.computeIfAbsent(
@@ -319,12 +357,12 @@ public final class RequestTable {
         rejected += result.kind() == RequestKind.REJECTED ? 1 : 0;
         first = Math.min(first, start);
         if (result.outcome() != Outcome.OK) {
-            Result other = new Result(result.outcome(), "", result.kind());
+            Result other = new Result(result.outcome(), "", result.kind(), result.end());
             block.results[at] = number(resultNumbers, result, other);
             if (block.results[at] == results.size()) {
                 results.add(results.size() < MAX_NAMES ? result : other);
             }
-            unanswered.set(size - 1, !Symptom.isResponse(result.status()));
+            unanswered.set(size - 1, result.end() != RequestEnd.ANSWERED);
         }
     }
 
@@ -484,12 +522,12 @@ public final class RequestTable {
         return results.get(blocks[request / BLOCK].results[request % BLOCK]);
     }
 
-    /** Returns whether a request waited long and got no response. Call this only once the table is complete. */
+    /** Returns whether the log says that a request timed out, or says nothing about a long wait. Call this only once the table is complete. */
     boolean timedOut(int request) {
         if (!unanswered.get(request)) {
             return false;
         }
         longWait = longWait < 0 ? usualWait(2) : longWait;
-        return duration(request) > longWait;
+        return duration(request) > (result(request).end() == RequestEnd.TIMED_OUT ? -1 : longWait);
     }
 }

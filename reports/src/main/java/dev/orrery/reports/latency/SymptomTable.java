@@ -86,8 +86,14 @@ final class SymptomTable {
      *
      * @param proxy the requests that the proxy answered itself
      * @param totals the latency symptoms by endpoint, with one window for the whole log, and a degree of slowness that two logs can compare
+     * @param serverTotals that degree of slowness by server
      */
-    record Rows(List<Row> servers, List<Row> endpoints, Row proxy, Map<String, Row> totals) {}
+    record Rows(
+            List<Row> servers,
+            List<Row> endpoints,
+            Row proxy,
+            Map<String, Row> totals,
+            Map<Server, Cell> serverTotals) {}
 
     /** The cell for each symptom and window of an endpoint, or of a server if the endpoint is empty. */
     record Row(Server server, String endpoint, Map<Symptom, Cell[]> cells) {
@@ -140,6 +146,7 @@ final class SymptomTable {
         List<Row> totalRows = endpoints.stream()
                 .map(each -> totals.computeIfAbsent(each.name(), name -> emptyRow(RequestTable.OTHER_SERVER, name, 1)))
                 .toList();
+        List<Cell> serverCells = servers.stream().map(_ -> new Cell()).toList();
         Symptom[] errors = {Symptom.SERVER_ERROR, Symptom.CLIENT_ERROR, Symptom.OTHER_ERROR};
         table.forEach(request -> {
             int window = windowOf[request];
@@ -172,9 +179,13 @@ final class SymptomTable {
                 Row total = totalRows.get(table.endpoint(request));
                 total.at(Symptom.SLOW, 0).add(degree + logMedians[table.endpoint(request)], duration);
                 total.at(Symptom.STALLED, 0).add(ratio > 5 ? 1 : 0, duration);
+                serverCells.get(table.server(request)).add(degree + logMedians[table.endpoint(request)], duration);
             }
         });
-        return new Rows(List.copyOf(rows.values()), List.copyOf(named.values()), proxy, totals);
+        Map<Server, Cell> serverTotals = new LinkedHashMap<>();
+        table.servers.forEach((server, number) -> serverTotals.put(server, serverCells.get(number)));
+        serverTotals.values().removeIf(cell -> cell.requests == 0);
+        return new Rows(List.copyOf(rows.values()), List.copyOf(named.values()), proxy, totals, serverTotals);
     }
 
     /**

@@ -35,6 +35,10 @@ final class Timeline {
     final TimeWindows moments;
 
     private final long origin;
+
+    /** The time that an offset of 0 has in sentences. The history of a run keeps the times of that run. */
+    private final long shownOrigin;
+
     private final LogSource source;
     private final ZoneOffset zone;
 
@@ -45,6 +49,7 @@ final class Timeline {
                 table.sources.stream().mapToLong(LogSource::resolution).max().orElseThrow();
         long tick = resolution == SECOND ? SECOND : 1;
         origin = Math.floorDiv(table.first(), tick) * tick;
+        shownOrigin = table.measurement == null ? 0 : origin;
         long span = Math.max(1, (table.last() - origin + tick - 1) / tick) * tick;
         span = span == 1 ? resolution : span;
         // A small log gets fewer windows, so that each has enough requests for percentiles.
@@ -115,7 +120,7 @@ final class Timeline {
                         offset,
                         (isOneDay() ? "" : windows.end() > 300 * DAY ? "uuuu-MM-dd " : "MMM d ")
                                 + clockPattern(division.width()))
-                : Durations.brief(offset);
+                : Durations.brief(shownOrigin + offset);
     }
 
     /** Returns a time in ISO 8601, or null if the log has no dates. */

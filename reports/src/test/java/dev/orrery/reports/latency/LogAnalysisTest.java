@@ -376,7 +376,7 @@ final class LogAnalysisTest {
     void comparisonHasTheEndpointsOfBothLogs() throws IOException {
         LogReport report = new LogComparison(
                         analysis(2, i -> "10,200,a,s"), analysis(2, i -> i == 0 ? "30,200,a,s" : "1,500,b,s"))
-                .report();
+                .report(List.of(), List.of());
 
         assertEquals(
                 List.of(
@@ -505,7 +505,8 @@ final class LogAnalysisTest {
         LogAnalysis before = analysis(100, i -> i % 2 == 0 ? "10,200,/a,s" : "10,200,/b,s");
         LogAnalysis after = analysis(100, i -> i % every == 0 ? "10," + status + ",/a,s" : "10,200,/b,s");
 
-        List<String> findings = new LogComparison(before, after).report().findings();
+        List<String> findings =
+                new LogComparison(before, after).report(List.of(), List.of()).findings();
 
         assertEquals(
                 mentions,
@@ -573,7 +574,7 @@ final class LogAnalysisTest {
         LogReport report = new LogComparison(
                         analysis(100, i -> i < 5 ? "10000,499,a,s" : "10,200,a,s"),
                         analysis(100, i -> i < 5 ? "1000,499,a,s" : "10,200,a,s"))
-                .report();
+                .report(List.of(), List.of());
         assertEquals(
                 List.of("p99", ">=10s", ">=1s", "-"),
                 report.tables().apply(9).get(0).rows().get(5));

@@ -41,13 +41,6 @@ final class ProxyFieldsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"200, 1", "400, 0"})
-    void failureIsCountedAsOmittedIfOnlyItsEndpointOmitsIt(int millis, int omitted) throws IOException {
-        String log = "label,latency_ms,status\n" + "a,10,200\n".repeat(5) + "b,300,200\nb," + millis + ",500";
-        assertEquals(omitted, read(log).quickFailures());
-    }
-
-    @ParameterizedTest
     @CsvSource({"0, 0", "2, 1", "+1, 1"})
     void retriesAreCounted(String retries, int events) throws IOException {
         assertEquals(

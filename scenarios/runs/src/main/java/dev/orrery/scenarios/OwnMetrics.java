@@ -76,12 +76,11 @@ public record OwnMetrics(Metrics recorded, long endNanos) {
         };
     }
 
-    /** Returns whether a limit is so near a statistic that the rounding of a histogram may decide it. */
-    public boolean isTooNear(Metric metric, BigDecimal value, BigDecimal limit) {
-        long rounded = value.longValue();
+    /** Returns the distance by which the rounding of a histogram may have moved a statistic; 0 if it is exact. */
+    public long rounding(Metric metric, BigDecimal value) {
         return named(recorded.histograms(), nameOf(metric))
-                .anyMatch(samples -> samples.sizeOfEquivalentValueRange(rounded) > 1
-                        && Math.abs(rounded - limit.longValue()) < samples.sizeOfEquivalentValueRange(rounded));
+                .mapToLong(samples -> samples.sizeOfEquivalentValueRange(value.longValue()) - 1)
+                .reduce(0, Math::max);
     }
 
     private static String nameOf(Metric metric) {

@@ -3,8 +3,8 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.reports.balance.BalanceReport;
 import dev.orrery.reports.balance.CacheReplay;
 import dev.orrery.reports.balance.ChosenPlacement;
+import dev.orrery.reports.balance.LoadLimit;
 import dev.orrery.reports.balance.SimulationInput;
-import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.balance.TrafficReader;
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.keys.KeyFields;
@@ -22,6 +22,8 @@ import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.placement.BalanceRequest;
 import dev.orrery.scenarios.placement.KeyFile;
+import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.sweep.JUnitReport.TestCase;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,6 +103,9 @@ final class BalanceCommand extends Subcommand {
                             + " bytes=1.5, replicas=1.2, moved=10%%, \"hit-rate >= 70%%\", \"requests < 1.25\". Can be repeated.")
     private List<String> thresholds = new ArrayList<>();
 
+    @Mixin
+    private JUnitOption junit = new JUnitOption();
+
     @Option(names = "--no-ranking", description = "Measure only your algorithm, which is faster.")
     private boolean noRanking;
 
@@ -127,7 +132,11 @@ final class BalanceCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException, UnreadableFileException {
+    int execute() throws Exception {
+        return junit.record("balance", this::write);
+    }
+
+    private JUnitOption.Tested write() throws FolderException, UnreadableFileException {
         CommandOutput output = outputOptions.of(json);
         BalanceReport report;
         try {
@@ -143,11 +152,22 @@ final class BalanceCommand extends Subcommand {
             new BalanceSummary(report, output).print(page);
         }
         open.show(page);
-        return ExitCode.of(report.verdict());
+        return new JUnitOption.Tested(
+                ExitCode.of(report.verdict()),
+                report.verdicts().stream().map(BalanceCommand::testCase).toList());
+    }
+
+    private static TestCase testCase(LoadLimit.Result result) {
+        String text = result.text()
+                + (result.verdict() == Verdict.INCONCLUSIVE
+                        ? ", but " + result.found().reason()
+                        : "");
+        return new TestCase(
+                result.subject() + " " + result.limit().threshold().bound(), result.verdict(), text, text, text);
     }
 
     private BalanceReport report(CommandOutput output) throws FolderException, UnreadableFileException {
-        List<Threshold> limits = thresholds.stream().map(Threshold::parse).toList();
+        List<LoadLimit> limits = thresholds.stream().map(LoadLimit::parse).toList();
         if (!keyOptions.hasFile()
                 && (simulationOptions.isEnabled()
                         || keyOptions.field() != null

@@ -23,10 +23,12 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.scenarios.source.ScenarioText;
+import dev.orrery.scenarios.sweep.JUnitReport.TestCase;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.nio.file.Path;
@@ -37,7 +39,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,15 +56,15 @@ import picocli.CommandLine.Parameters;
             "Compares variants of a scenario under the same seeds, or two logs.",
             "",
             "Each variant is compared with the baseline: the unchanged scenario, or the first of several systems or"
-                    + " scenarios. The first rank with a difference that matters decides: checks, thresholds, service, latency and"
-                    + " outages, and internal metrics. The result names the best variant, and -v adds every metric.",
-            "For two request logs, compares their latency and errors, in total and by endpoint."
+                    + " scenarios. Checks decide first, then your thresholds and the metrics that they limit, and then service and"
+                    + " latency. The result names the best variant with its margin, and -v adds every metric.",
+            "For two request logs, compares their latency and errors, in total, by endpoint and by server."
         },
         exitCodeList = {
             " 0:all runs passed, regardless of which variant is better",
-            " 1:a run failed a check or missed a threshold",
+            " 1:a run failed a check, or a run or a log missed a threshold",
             " 2:the command line or a scenario is invalid, or a file cannot be written",
-            " 3:inconclusive: no run failed, but some had no verdict",
+            " 3:inconclusive: nothing failed, but a run or a threshold had no verdict",
             "70:internal error in Orrery",
             "130:interrupted; the comparison covers the seeds that were run"
         },
@@ -71,7 +76,7 @@ import picocli.CommandLine.Parameters;
             "  orrery compare raft-steady --base duration=2m --set system.options.heartbeat=20ms,100ms",
             "  orrery compare raft-leader-isolated --system raft-kv,multi-paxos-kv",
             "  orrery compare raft-nemesis --set nemesis=null --seeds 10000 --resume",
-            "  orrery compare before.log after.log",
+            "  orrery compare before.log after.log --threshold \"p99 <= +10%%\" --junit results.xml",
             "  orrery compare old.yaml new.yaml --json | jq \".variants[0].result\""
         })
 final class CompareCommand extends Subcommand {
@@ -93,6 +98,18 @@ final class CompareCommand extends Subcommand {
             description = "The number of seeds, such as 200 for 0 to 199, or a range, such as 0x0..0xFF. Default:"
                     + " ${DEFAULT-VALUE}. More seeds reveal smaller differences.")
     private SeedRange seeds = SeedRange.parse("100");
+
+    @Option(
+            names = "--threshold",
+            paramLabel = "LIMIT",
+            description =
+                    "A limit for all variants, such as \"p99 < 500ms\" or \"west:unavailable < 5s\", or for the later log."
+                            + " With a sign, it limits the change between two logs: \"p99 <= +10%%\", \"mean < +5ms\" or"
+                            + " \"failed < +0.5pp\". Can be repeated.")
+    private List<String> thresholds = List.of();
+
+    @Mixin
+    private JUnitOption junit = new JUnitOption();
 
     @Mixin
     private JobsOption jobs = new JobsOption();
@@ -135,20 +152,24 @@ final class CompareCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException, UnreadableFileException {
+    int execute() throws Exception {
+        return junit.record("compare", this::compare);
+    }
+
+    private JUnitOption.Tested compare() throws FolderException, UnreadableFileException {
         CommandOutput output = outputOptions.of(json);
         LogOptions logOptions = LogFile.options(logFormat, timeUnit, scenarios.size());
         LogComparisonRun logs =
                 new LogComparisonRun(spec.commandLine().getParseResult(), scenarios, logOptions, logRun, output);
         if (logs.applies()) {
-            open.show(logs.run(out, typedCommand()));
-            return ExitCode.OK;
+            return JUnitOption.Tested.of(logs.run(out, typedCommand(), thresholds, open));
         }
         return compareScenarios(output);
     }
 
-    private int compareScenarios(CommandOutput output) throws FolderException {
+    private JUnitOption.Tested compareScenarios(CommandOutput output) throws FolderException {
         checkOptions();
+        options.limit(thresholds);
         Map<Variant, ScenarioArgument> variants = variants(output);
         List<Variant> compared = List.copyOf(variants.keySet());
         try (Interruption interruption = Interruption.watch()) {
@@ -169,7 +190,7 @@ final class CompareCommand extends Subcommand {
             }
             if (comparison.done() == 0) {
                 output.report("the comparison stopped before one seed had run on all variants");
-                return ExitCode.of(comparison.verdict(), interruption.isRequested());
+                return tested(comparison, interruption, _ -> "");
             }
             Map<Variant, Function<Seed, Reproduction>> commands = new LinkedHashMap<>();
             for (Map.Entry<Variant, ScenarioArgument> variant : variants.entrySet()) {
@@ -194,8 +215,32 @@ final class CompareCommand extends Subcommand {
             if (comparison.done() < seeds.count() && !json) {
                 output.printField("to resume", "run the same command with --resume");
             }
-            return ExitCode.of(comparison.verdict(), interruption.isRequested());
+            return tested(comparison, interruption, anywhere);
         }
+    }
+
+    private static JUnitOption.Tested tested(
+            Comparison comparison, Interruption interruption, Function<Comparison.Failure, String> reproduce) {
+        return new JUnitOption.Tested(
+                ExitCode.of(comparison.verdict(), interruption.isRequested()),
+                comparison.outcomes().stream()
+                        .map(outcome -> testCase(outcome, comparison, reproduce))
+                        .toList());
+    }
+
+    private static TestCase testCase(
+            Comparison.Outcome outcome, Comparison comparison, Function<Comparison.Failure, String> reproduce) {
+        Optional<Comparison.Failure> failure = comparison.failures().stream()
+                .filter(each -> each.variant().equals(outcome.variant()))
+                .findFirst();
+        String message = failure.map(each ->
+                        Format.count(each.seeds()) + " of " + Format.count(comparison.done(), "seed") + " failed")
+                .orElse(outcome.verdict() == Verdict.PASS ? "all runs passed" : "not every run had a verdict");
+        String details = Stream.concat(
+                        outcome.limits().stream().map(limit -> limit.title() + ": " + limit.text()),
+                        failure.map(each -> "reproduce: " + reproduce.apply(each)).stream())
+                .collect(Collectors.joining("\n", message + "\n", ""));
+        return new TestCase(outcome.variant().name(), outcome.verdict(), message, details, details);
     }
 
     private void checkOptions() {
@@ -250,7 +295,7 @@ final class CompareCommand extends Subcommand {
         if (scenarios.size() > 1) {
             return name.isEmpty() ? argument.word() : argument.word() + ", " + name;
         }
-        return name.isEmpty() ? "unchanged" : name;
+        return name.isEmpty() ? Variant.UNCHANGED : name;
     }
 
     private void print(

@@ -1,10 +1,14 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.input.UnreadableFileException;
+import dev.orrery.reports.latency.ChangeLimit;
 import dev.orrery.reports.latency.LogComparison;
 import dev.orrery.reports.latency.LogReport;
+import dev.orrery.reports.latency.LogThresholds;
 import dev.orrery.reports.latency.RequestTable;
 import dev.orrery.reports.log.LogOptions;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.cli.options.OpenOption;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.LogSummary;
 import dev.orrery.scenarios.folder.Draft;
@@ -15,7 +19,9 @@ import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -33,6 +39,8 @@ record LogComparisonRun(
             "--from",
             "--until",
             "--run",
+            "--threshold",
+            "--junit",
             "--out",
             "--json",
             "--open",
@@ -54,8 +62,9 @@ record LogComparisonRun(
         return options.format() != null || options.timeUnit() != null || options.hasPeriod() || chosenRun != null;
     }
 
-    /** Prints and writes the comparison, and returns the path of the HTML report. */
-    Path run(Path out, String command) throws FolderException, UnreadableFileException {
+    /** Prints and writes the comparison, and shows its HTML report if that was asked for. */
+    LogReport run(Path out, String command, List<String> thresholds, OpenOption open)
+            throws FolderException, UnreadableFileException {
         if (words.size() != 2) {
             throw new UsageException("to compare request logs, specify two files: before and after");
         }
@@ -69,19 +78,30 @@ record LogComparisonRun(
                 .resolve(
                         FolderName.of(LogFile.directoryName(words.get(0)) + "+" + LogFile.directoryName(words.get(1))));
         Draft.check(directory, OutputKind.LATENCY, RunFolder.REPORT);
-        RequestTable before = read(words.get(0));
-        RequestTable after = read(words.get(1));
+        List<ChangeLimit> changes = new ArrayList<>();
+        List<Threshold> limits = new ArrayList<>();
+        try {
+            thresholds.forEach(text ->
+                    ChangeLimit.parse(text).ifPresentOrElse(changes::add, () -> limits.add(LogThresholds.parse(text))));
+        } catch (IllegalArgumentException invalid) {
+            throw new UsageException(invalid);
+        }
+        List<Threshold> all = Stream.concat(changes.stream().map(ChangeLimit::limit), limits.stream())
+                .toList();
+        RequestTable before = read(words.get(0), all);
+        RequestTable after = read(words.get(1), all);
         before.shareNamesWith(after);
         LogReport report = new LogComparison(
-                        LogFile.analysis(before, List.of(), chosenRun), LogFile.analysis(after, List.of(), chosenRun))
-                .report();
+                        LogFile.analysis(before, all, chosenRun), LogFile.analysis(after, all, chosenRun))
+                .report(changes, limits);
         Path page = report.write(directory, command, false);
         LogSummary.print(report, page, output);
-        return page;
+        open.show(page);
+        return report;
     }
 
-    private RequestTable read(String word) throws FolderException, UnreadableFileException {
-        RequestTable table = new RequestTable(List.of());
+    private RequestTable read(String word, List<Threshold> limits) throws FolderException, UnreadableFileException {
+        RequestTable table = new RequestTable(limits);
         try (LogFile file = new LogFile(word, options, output)) {
             file.readInto(table);
         }

@@ -111,6 +111,9 @@ final class ReportCommand extends Subcommand {
                             + " \"failed.5xx < 0.1%%\", \"throughput > 100/s\" or 'GET /cart:p95<1s'. Can be repeated.")
     private List<String> thresholds = new ArrayList<>();
 
+    @Mixin
+    private JUnitOption junit = new JUnitOption();
+
     @Option(names = "--json", description = "For a log or history: print the report as JSON instead of text.")
     private boolean json;
 
@@ -128,7 +131,11 @@ final class ReportCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws RunFolderException, FolderException, UnreadableFileException {
+    int execute() throws Exception {
+        return junit.record("report", this::write);
+    }
+
+    private JUnitOption.Tested write() throws RunFolderException, FolderException, UnreadableFileException {
         Path first = Path.of(words.get(0));
         if (Files.notExists(first) && !words.get(0).equals(ScenarioSource.STANDARD_INPUT)) {
             throw new UsageException("the file or directory " + first + " does not exist");
@@ -141,11 +148,12 @@ final class ReportCommand extends Subcommand {
                     "--until",
                     "--run",
                     "--threshold",
+                    "--junit",
                     "--json",
                     "--no-charts",
                     "--quiet");
             open.show(reportRuns(first));
-            return ExitCode.OK;
+            return new JUnitOption.Tested(ExitCode.OK, List.of());
         }
         rejectDuplicates();
         LogOptions options = LogFile.options(logFormat, timeUnit, words.size());
@@ -166,7 +174,7 @@ final class ReportCommand extends Subcommand {
             output.printField("charts", target.resolve(Report.CHARTS).toString());
         }
         open.show(page);
-        return ExitCode.of(report.verdict());
+        return JUnitOption.Tested.of(report);
     }
 
     private List<Threshold> limits() {
@@ -227,7 +235,11 @@ final class ReportCommand extends Subcommand {
         }
 
         rejectOptions("a history", "--log-format", "--from", "--until", "--run");
-        return LogReport.of(argument.name(), history, limits);
+        try {
+            return LogReport.of(argument.name(), history, limits);
+        } catch (IllegalArgumentException unmeasured) {
+            throw new UsageException(unmeasured);
+        }
     }
 
     private Path reportRuns(Path run) throws RunFolderException, FolderException {

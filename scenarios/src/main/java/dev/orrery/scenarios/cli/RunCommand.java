@@ -246,7 +246,12 @@ final class RunCommand extends Subcommand {
                             finished.result(),
                             new Redaction(ordered.subject().text()),
                             reproduction.anywhere());
-                    return new Suite.Ended(ExitCode.of(finished.result().outcome()), test, reproduction, folder.path());
+                    return new Suite.Ended(
+                            ExitCode.of(finished.result().outcome()),
+                            test,
+                            reproduction,
+                            folder.path(),
+                            folder.path().resolve(RunFolder.REPORT));
                 } catch (NotDeterministicException different) {
                     output.notDeterministic(different, reproduction);
                     return Suite.Ended.withError(

@@ -21,12 +21,12 @@ import dev.orrery.sim.history.ControlCharacters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,14 +41,16 @@ record Suite(
         CommandOutput output,
         Path out,
         @Nullable Path junit) {
-    /** The end of one scenario, with the command and the directory of a failed run if there is one. */
+    /** The end of one scenario, with the command and the directory of a failed run if there is one, and its HTML report. */
     record Ended(
             int exitCode,
             TestCase test,
             @Nullable Reproduction reproduction,
-            @Nullable Path run) {
+            @Nullable Path run,
+            @Nullable Path report) {
         static Ended withError(int exitCode, ScenarioArgument scenario, String message) {
-            return new Ended(exitCode, new TestCase(scenario.folder(), Verdict.INCONCLUSIVE, message), null, null);
+            return new Ended(
+                    exitCode, new TestCase(scenario.folder(), Verdict.INCONCLUSIVE, message), null, null, null);
         }
     }
 
@@ -94,14 +96,19 @@ record Suite(
                 }
             }
             writeJUnit(all.stream().map(Ended::test).toList());
-            Ended worst = Collections.max(all, Comparator.comparing(each -> ExitCode.severity(each.exitCode())));
             if (!isAlone) {
-                printVerdict(all, worst);
-                OutputFile.write(
-                        out.resolve(Report.INDEX), OutputKind.SUMMARY, IndexPage.of(out, RunCollection.in(out)));
+                printVerdict(all);
+                List<Path> reports = all.stream()
+                        .flatMap(each -> Stream.ofNullable(each.report()))
+                        .toList();
+                String index = IndexPage.ofSuite(out, RunCollection.in(out), reports);
+                OutputFile.write(out.resolve(Report.INDEX), OutputKind.SUMMARY, index);
                 output.printPath("report", out.resolve(Report.INDEX));
             }
-            return worst.exitCode();
+            return all.stream()
+                    .map(Ended::exitCode)
+                    .max(Comparator.comparing(ExitCode::severity))
+                    .orElseThrow();
         }
     }
 
@@ -143,10 +150,12 @@ record Suite(
         }
     }
 
-    private void printVerdict(List<Ended> all, Ended worst) {
-        Verdict verdict = worst.test().verdict();
-        long count =
-                all.stream().filter(each -> each.test().verdict() == verdict).count();
+    private void printVerdict(List<Ended> all) {
+        Verdict verdict = Verdict.worst(all.stream().map(each -> each.test().verdict()));
+        List<Ended> deciding =
+                all.stream().filter(each -> each.test().verdict() == verdict).toList();
+        Ended worst = deciding.getFirst();
+        int count = deciding.size();
         output.printDetail("");
         output.print(List.of(
                 output.symbols().verdict(verdict) + "  " + count + " of " + Format.count(all.size(), "scenario")));

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.cli.options.Converters;
@@ -253,12 +252,9 @@ final class SweepCommand extends Subcommand {
         if (!json) {
             new SweepOutput(output).end(new Summary(part), pace, coverage, acceptsHunt);
         }
-        part.tally()
-                .prepareReports(
-                        reproduction.apply(new Seed(seeds.first())),
-                        new Redaction(argument.subject().text()));
+        part.tally().prepareReports(reproduction.apply(new Seed(seeds.first())), argument.subject());
         Summary summary = new Summary(part);
-        boolean kept = folder.keep(summary, FailureFolders.stored(summary));
+        boolean kept = folder.keep(summary, FailureFolders.stored(summary), /* storesWorst= */ true);
         if (json) {
             new SweepOutput(output).end(summary, pace, coverage, acceptsHunt);
         }
@@ -286,6 +282,9 @@ final class SweepCommand extends Subcommand {
                 failedRuns.stream()
                         .limit(output.verbose() ? Long.MAX_VALUE : 1)
                         .forEach(run -> output.printPath("run", run));
+                if (kept) {
+                    failures.writeWorst(summary, folder);
+                }
             } catch (NotDeterministicException different) {
                 report("NOT DETERMINISTIC  " + different.getMessage());
                 return Suite.Ended.withError(
@@ -312,7 +311,8 @@ final class SweepCommand extends Subcommand {
                 ExitCode.of(summary.verdict(), interruption.isRequested()),
                 JUnitReport.ofSweep(argument.folder(), summary, reproduction.andThen(Reproduction::anywhere)),
                 summary.firstSeedToReproduce().map(reproduction).orElse(null),
-                failedRuns.isEmpty() ? null : failedRuns.get(0));
+                failedRuns.isEmpty() ? null : failedRuns.get(0),
+                folder.report());
     }
 
     private Part sweep(Subject subject, SweepFolder folder, Part state, CommandOutput output, Interruption interruption)

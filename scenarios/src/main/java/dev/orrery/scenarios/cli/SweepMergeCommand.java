@@ -72,7 +72,7 @@ final class SweepMergeCommand extends Subcommand {
         }
         Summary summary = new Summary(Merge.of(parts));
         SweepFolder folder = SweepFolder.of(out, summary.plan());
-        folder.keep(summary, List.of());
+        folder.keep(summary, List.of(), /* storesWorst= */ false);
         CommandOutput output = outputOptions.of(json);
         output.printDetail(summary.plan().scenario() + "  seeds "
                 + summary.plan().seeds() + ", merged from " + Format.count(parts.size(), "part"));

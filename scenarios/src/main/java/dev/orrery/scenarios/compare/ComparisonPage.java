@@ -37,6 +37,7 @@ public final class ComparisonPage {
                     reproduceFailure.apply(failure));
         }
         written.page.command("Reproduce", reproduce);
+        comparison.means().ifPresent(written.page::section);
         written.page.section("charts", "Charts");
         written.page.charts(comparison.plots());
         written.page.note("A request that timed out counts with the time that it waited, which is a lower bound.");
@@ -98,12 +99,13 @@ public final class ComparisonPage {
     private void addMethod() {
         page.folded("method", "Method");
         for (String line : List.of(
-                "Each metric is measured in every run, and the table shows its mean over the seeds. The difference"
+                "Each metric is measured in every run, and is compared by its mean over the seeds. The difference"
                         + " is the mean of the per-seed differences. Differences in latency, throughput and messages"
                         + " are in percent of the baseline. Differences between percentages are in percentage points (pp).",
                 "The interval contains the true difference with 95% confidence (bootstrap over the seeds, "
                         + Format.count(PairedDifference.SAMPLES) + " samples).",
-                "The first rank with a significant difference that matters decides: checks, thresholds, service, latency and outages, and internal metrics.",
+                "The first rank with a significant difference that matters decides: checks, thresholds, the metrics that they limit, service, and latency and outages. Internal metrics name no winner.",
+                "A margin is the part of a limit that the worst seed left unused. For answered >= 99%, it is the part of the other 1%. If variants trade one limit against another, the variant whose smallest margin is the largest is the best.",
                 "A difference is significant at the 5% level across the ranked metrics of two variants"
                         + " (paired randomization test with Holm's correction). It is marked"
                         + " “perhaps” if it is significant only for that metric alone. About 1 in 20 such tests"

@@ -13,9 +13,17 @@ import java.util.stream.IntStream;
  *
  * @param baseline the baseline's mean over the seeds in which both have the metric
  * @param variant the variant's mean over these seeds
+ * @param usual the rank that the metric has for these variants, whatever the size of the difference
+ * @param better 1 if more of the metric is better, -1 if less is, and otherwise 0
  */
 public record Difference(
-        ComparedMeasure measure, Measured baseline, Measured variant, PairedDifference figures, Certainty certainty) {
+        ComparedMeasure measure,
+        Measured baseline,
+        Measured variant,
+        PairedDifference figures,
+        Certainty certainty,
+        Rank usual,
+        int better) {
     /** The significance level. */
     static final double MAX_CHANCE = 0.05;
 
@@ -36,7 +44,7 @@ public record Difference(
     }
 
     /** Compares the runs of two variants, without regard to other metrics; empty if no seed has the metric in both. */
-    static Optional<Difference> of(ComparedMeasure measure, VariantRuns baseline, VariantRuns variant) {
+    static Optional<Difference> of(ComparedMeasure measure, VariantRuns baseline, VariantRuns variant, Limits limits) {
         List<Measured> before = baseline.valuesSharedWith(variant, measure);
         List<Measured> after = variant.valuesSharedWith(baseline, measure);
         if (before.isEmpty()) {
@@ -68,7 +76,14 @@ public record Difference(
         } else if (figures.chance() <= MAX_CHANCE) {
             certainty = Certainty.POSSIBLE;
         }
-        Difference difference = new Difference(measure, from, to, figures, certainty);
+        Difference difference = new Difference(
+                measure,
+                from,
+                to,
+                figures,
+                certainty,
+                limits.rank(measure, baseline.variant(), variant.variant()),
+                limits.direction(measure));
         return Optional.of(hasDirection && difference.isCounterexample() ? difference.found() : difference);
     }
 
@@ -88,7 +103,7 @@ public record Difference(
     }
 
     Difference found() {
-        return new Difference(measure, baseline, variant, figures, Certainty.FOUND);
+        return new Difference(measure, baseline, variant, figures, Certainty.FOUND, usual, better);
     }
 
     boolean isCertain() {
@@ -101,7 +116,7 @@ public record Difference(
 
     /** Returns 1 if the variant's mean is better, -1 if it is worse, and otherwise 0. */
     int direction() {
-        return measure.judge(figures.difference());
+        return (int) Math.signum(figures.difference()) * better;
     }
 
     /** Returns the size of the difference as a fraction of the larger value. */

@@ -20,9 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Runs all variants with each seed. A seed counts only when all variants have run with it. */
 public final class PairedRuns {
     private final ComparisonState state;
+    private final Limits limits;
 
     private PairedRuns(ComparisonState state) {
         this.state = state;
+        limits = Limits.of(state.variants());
     }
 
     /**
@@ -67,7 +69,7 @@ public final class PairedRuns {
                 if (result.outcome().interrupted()) {
                     return;
                 }
-                found.add(RunFigures.of(run, notes, result.amongSeeds()));
+                found.add(RunFigures.of(run, notes, result.amongSeeds(), limits));
                 ledgers.add(run.broken() == null ? run.measured().requests().ledger() : null);
             } catch (SetupException sameForEverySeed) {
                 throw sameForEverySeed;

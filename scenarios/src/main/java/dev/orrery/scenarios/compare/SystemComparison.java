@@ -91,9 +91,7 @@ public record SystemComparison(Scenario scenario, Seed seed, List<SystemResult> 
                 .map(result -> result.run().outcome().againstExpectation())
                 .toList();
         int passed = Collections.frequency(verdicts, Verdict.PASS);
-        Verdict verdict = passed == verdicts.size()
-                ? Verdict.PASS
-                : verdicts.contains(Verdict.FAIL) ? Verdict.FAIL : Verdict.INCONCLUSIVE;
+        Verdict verdict = Verdict.worst(verdicts.stream());
         page.verdict(verdict, verdict.word());
         page.headline(passed + " of " + Format.count(results.size(), "system")
                 + (scenario.expectedFailure().isPresent() ? " failed as expected" : " passed") + " with seed "

@@ -8,4 +8,7 @@ import dev.orrery.scenarios.run.Subject;
  * @param name the difference to the other variants, such as {@code system.nodes=3}
  * @param subject the scenario with its text
  */
-public record Variant(String name, Subject subject) {}
+public record Variant(String name, Subject subject) {
+    /** The name of a scenario as it is written. */
+    public static final String UNCHANGED = "unchanged";
+}

@@ -11,25 +11,31 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The result of a variant against one baseline. It does not depend on the other variants of a comparison. */
-public record VariantResult(Variant variant, List<Difference> differences) {
+/**
+ * The result of a variant against one baseline. It does not depend on the runs of the other variants.
+ *
+ * @param isComparable whether both are equally long, without which only their checks are compared
+ */
+public record VariantResult(Variant variant, List<Difference> differences, boolean isComparable) {
     static final String BETTER = "better";
     static final String WORSE = "worse";
     static final String MIXED = "mixed";
     static final String TOO_FEW_SEEDS = "too few seeds";
 
     /** Compares some of the metrics. Those with a {@link Rank} are tested as a separate family, so the others cannot hide a difference. */
-    static VariantResult of(VariantRuns baseline, VariantRuns variant, Stream<ComparedMeasure> measures) {
+    static VariantResult of(
+            VariantRuns baseline, VariantRuns variant, Stream<ComparedMeasure> measures, Limits limits) {
         return new VariantResult(
                 variant.variant(),
                 measures
-                        .flatMap(measure -> Difference.of(measure, baseline, variant).stream())
-                        .collect(Collectors.partitioningBy(each -> Rank.of(each.measure()) == Rank.NONE))
+                        .flatMap(measure -> Difference.of(measure, baseline, variant, limits).stream())
+                        .collect(Collectors.partitioningBy(each -> each.usual() == Rank.NONE))
                         .values()
                         .stream()
                         .flatMap(family -> byHolmsMethod(family).stream())
                         .sorted(Comparator.comparing(Difference::measure))
-                        .toList());
+                        .toList(),
+                Limits.haveOneDuration(baseline.variant(), variant.variant()));
     }
 
     /** Marks the differences that are significant together: the least probable difference must pass the strictest limit. */
@@ -43,19 +49,20 @@ public record VariantResult(Variant variant, List<Difference> differences) {
         return sorted;
     }
 
-    /** Returns the rank of a difference. A lower latency does not count for a side that answered less than half as many requests. */
     private Rank rank(Difference difference) {
-        boolean isFastByFailing = difference.measure().measure().isLatency()
+        PairedDifference figures = difference.figures();
+        return isFastByFailing(difference)
+                ? Rank.NONE
+                : difference.usual().between(difference.measure(), figures.baseline(), figures.variant());
+    }
+
+    /** Returns whether a latency is lower for a side that answered less than half as many requests. */
+    private boolean isFastByFailing(Difference difference) {
+        return difference.measure().measure().isLatency()
                 && differences.stream()
                         .anyMatch(other -> other.measure().equals(ComparedMeasure.ANSWERED)
                                 && other.direction() != difference.direction()
                                 && other.change() > 0.5);
-        return isFastByFailing
-                ? Rank.NONE
-                : Rank.of(
-                        difference.measure(),
-                        difference.figures().baseline(),
-                        difference.figures().variant());
     }
 
     /** Returns the differences that matter, by rank. Within a rank, answered requests are first, and then the largest difference in a column. */
@@ -71,24 +78,43 @@ public record VariantResult(Variant variant, List<Difference> differences) {
     Rank decidingRank() {
         return ranked().filter(Difference::isCertain)
                 .map(this::rank)
+                .filter(Rank::decides)
                 .findFirst()
                 .orElse(Rank.NONE);
     }
 
-    /** Returns the deciding difference in a direction. A broken check is never outweighed, even if the other side left it undecided. */
+    /**
+     * Returns the deciding difference in a direction. A broken check is never outweighed, even if the other side left it undecided. A
+     * limited metric is not outweighed by metrics without a limit, however small its difference is, or if lower bounds leave it open.
+     */
     private Optional<Difference> deciding(int direction) {
         Rank first = decidingRank();
-        return ranked().filter(each -> each.direction() == direction && first != Rank.NONE)
-                .filter(each -> each.isCounterexample() || (each.isCertain() && rank(each) == first))
+        Stream<Difference> ofFirstRank =
+                ranked().filter(each -> each.isCounterexample() || (each.isCertain() && rank(each) == first));
+        Stream<Difference> limited = differences.stream()
+                .filter(each ->
+                        first.compareTo(Rank.LIMITED) > 0 && each.usual() == Rank.LIMITED && !isFastByFailing(each))
+                .filter(each -> each.isCertain()
+                        || (each.certainty() == Difference.Certainty.CUT_SHORT && rank(each) == Rank.LIMITED));
+        return Stream.concat(ofFirstRank, limited)
+                .filter(each -> each.direction() == direction && first != Rank.NONE)
                 .min(Comparator.comparing(each -> !each.isCertain()));
+    }
+
+    /** Returns the largest certain difference that matters only to operators: in messages, or in an internal metric. */
+    Optional<Difference> unnoticed() {
+        Stream<Difference> messages = differences.stream()
+                .filter(each -> each.measure().measure() == MetricKind.MESSAGES && each.change() > Rank.MIN_CHANGE);
+        return Stream.concat(messages, ranked().filter(each -> rank(each) == Rank.INTERNAL))
+                .filter(Difference::isCertain)
+                .max(Comparator.comparingDouble(Difference::change));
     }
 
     /** Returns the main metric that lower bounds leave unknown, if there is one. */
     private Optional<Difference> unknown() {
         return differences.stream()
                 .filter(each -> each.certainty() == Difference.Certainty.CUT_SHORT)
-                .filter(each ->
-                        each.measure().isColumn() || Rank.of(each.measure()).compareTo(Rank.LATENCY) < 0)
+                .filter(each -> each.measure().isColumn() || each.usual().compareTo(Rank.LATENCY) < 0)
                 .findFirst();
     }
 
@@ -96,13 +122,16 @@ public record VariantResult(Variant variant, List<Difference> differences) {
     public String words() {
         if (decidingRank() != Rank.NONE) {
             return deciding(-1).isEmpty() ? BETTER : deciding(1).isEmpty() ? WORSE : MIXED;
-        } else if (ranked().anyMatch(each -> !each.isCounterexample())
+        } else if (ranked().anyMatch(each -> rank(each).decides() && !each.isCounterexample())
                 && differences.stream().allMatch(each -> each.figures().seeds() < minSeeds())) {
             return TOO_FEW_SEEDS;
-        } else if (differences.isEmpty() || unknown().isPresent()) {
+        } else if (differences.isEmpty() || !isComparable || unknown().isPresent()) {
             return "inconclusive";
         }
-        return certain(0).findAny().isEmpty() ? "no difference found" : "no difference for clients found";
+        boolean missesDiffer = ranked().anyMatch(each -> rank(each) == Rank.THRESHOLDS);
+        return missesDiffer || (certain(0).findAny().isEmpty() && unnoticed().isEmpty())
+                ? "no difference found"
+                : "no difference for clients found";
     }
 
     /** Returns the evidence for the result; empty if no difference was found. */
@@ -114,13 +143,21 @@ public record VariantResult(Variant variant, List<Difference> differences) {
                 .flatMap(direction -> deciding(direction).stream())
                 .map(Difference::phrase)
                 .reduce((gain, loss) -> gain + ", but " + loss)
+                .or(() -> Optional.of("their durations differ: give all variants one with --base")
+                        .filter(_ -> !isComparable))
                 .or(() -> unknown()
                         .map(each -> each.measure().kind().isShareOfRuns()
                                 ? "some runs did not decide whether "
                                         + each.measure().name()
                                 : "no difference found, but " + each.measure().label() + " is only a lower bound"))
+                .or(() -> ranked().filter(each -> rank(each) == Rank.THRESHOLDS)
+                        .findFirst()
+                        .map(each -> "perhaps by chance, " + each.phrase()))
+                .or(() -> unnoticed().map(Difference::phrase))
                 .orElse(
-                        Stream.concat(certain(1), certain(-1)).findAny().isPresent()
+                        differences.stream()
+                                        .anyMatch(each ->
+                                                each.isCertain() && each.usual().decides())
                                 ? "the metrics that decide differ too little to matter"
                                 : "");
     }
@@ -128,8 +165,7 @@ public record VariantResult(Variant variant, List<Difference> differences) {
     /** Returns the seeds that a difference needs to be found. Chance makes a variant better or worse in all of n seeds with probability 2^(1-n). */
     private long minSeeds() {
         long tests = differences.stream()
-                .filter(each ->
-                        Rank.of(each.measure()) != Rank.NONE && each.figures().differs())
+                .filter(each -> each.usual() != Rank.NONE && each.figures().differs())
                 .count();
         long seeds = 1;
         while (tests > Difference.MAX_CHANCE * (1L << (seeds - 1))) {
@@ -150,12 +186,12 @@ public record VariantResult(Variant variant, List<Difference> differences) {
         return Stream.concat(worse, messages).map(each -> (each.isCertain() ? "" : "perhaps ") + each.phrase());
     }
 
-    /** Returns the certain differences in a direction, however small, without the details by operation and zone. */
+    /** Returns the certain differences in a direction, however small, without the details by operation and zone that have no limit. */
     Stream<Difference> certain(int direction) {
         return differences.stream()
                 .filter(each -> each.isCertain()
                         && each.direction() == direction
-                        && each.measure().kind().isMain());
+                        && (each.measure().kind().isMain() || each.usual() == Rank.LIMITED));
     }
 
     /** Returns the table of all metrics. Of the two counts of messages per operation, the second is omitted if it repeats the first. */

@@ -3,12 +3,22 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.scenarios.result.FaultWarnings;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.sim.random.Seed;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The runs of a variant, in the order of their seeds. */
-record VariantRuns(Variant variant, List<RunFigures> runs) {
+/** The runs of a variant, in the order of their seeds, and the results of its thresholds over these runs. */
+record VariantRuns(Variant variant, List<RunFigures> runs, List<LimitResult> limits) {
+    static VariantRuns of(Variant variant, List<RunFigures> runs, List<Seed> seeds) {
+        return new VariantRuns(
+                variant,
+                runs,
+                variant.subject().scenario().thresholds().stream()
+                        .map(limit -> LimitResult.of(limit, runs, seeds))
+                        .toList());
+    }
+
     /** Returns the metrics of the runs. Checks and thresholds count only if they did not pass. */
     Stream<ComparedMeasure> measures() {
         return runs.stream()
@@ -39,9 +49,9 @@ record VariantRuns(Variant variant, List<RunFigures> runs) {
                                 && run.verdicts().equals(runs.get(0).verdicts()));
     }
 
-    /** Returns the number of runs in which the checks, or the thresholds, have a verdict. */
-    long count(ComparedMeasure.Kind kind, Verdict verdict) {
-        return runs.stream().filter(run -> run.verdictOf(kind) == verdict).count();
+    /** Returns whether it has thresholds, and every seed met them and passed its checks. */
+    boolean meetsItsLimits() {
+        return !limits.isEmpty() && verdict() == Verdict.PASS;
     }
 
     /** Returns the warnings, followed by what took place in no seed. */
@@ -49,11 +59,12 @@ record VariantRuns(Variant variant, List<RunFigures> runs) {
         return Stream.concat(findings().lines(runs.size()).stream(), findings().omitted(runs.size()).stream());
     }
 
-    /** Returns whether all runs passed, and each fault, check and threshold took place in some of them. As in a sweep, an expected failure is enough. */
-    boolean hasPassed() {
+    /** Returns the verdict of all runs. Each fault, check and threshold must take place in some run, unless an expected failure occurred. */
+    Verdict verdict() {
         boolean showsFailure = runs.stream().anyMatch(run -> run.verdicts().containsValue(Verdict.FAIL));
-        return runs.stream().allMatch(run -> run.verdict() == Verdict.PASS)
-                && (showsFailure || findings().omitted(runs.size()).isEmpty());
+        return Verdict.worst(runs.stream().map(RunFigures::verdict))
+                .inDoubtIf(runs.isEmpty()
+                        || (!showsFailure && !findings().omitted(runs.size()).isEmpty()));
     }
 
     private FaultWarnings findings() {

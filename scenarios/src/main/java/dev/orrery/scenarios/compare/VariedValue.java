@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -56,10 +57,60 @@ record VariedValue(String key, String unit, Map<Variant, Double> numbers) {
         String value = key.isEmpty() || !key(variant).isEmpty()
                 ? ""
                 : valueIn(variant.subject().scenario(), key);
-        return (value.isEmpty() ? variant.name() : Overrides.shown(key + "=" + value))
-                .replace(SYSTEM_OPTIONS, "")
-                .replaceAll("system\\.(nodes|servers)\\.zones=", "zones=")
+        return shortened(value.isEmpty() ? variant.name() : Overrides.shown(key + "=" + value))
                 .replace(", ", " ");
+    }
+
+    private static String shortened(String keys) {
+        return keys.replace(SYSTEM_OPTIONS, "").replaceAll("system\\.(nodes|servers)\\.zones(?==|$)", "zones");
+    }
+
+    /** Returns, by heading, the columns that tell variants apart: their files or systems if these differ, and each key that is varied. */
+    static Map<String, Function<Variant, String>> columns(List<Variant> variants) {
+        Map<String, Function<Variant, String>> columns = new LinkedHashMap<>();
+        if (variants.stream().map(VariedValue::origin).distinct().count() > 1) {
+            columns.put("variant", VariedValue::origin);
+        }
+        variants.stream()
+                .flatMap(variant -> settings(variant).keySet().stream())
+                .distinct()
+                .filter(key -> variants.stream()
+                                .map(variant ->
+                                        Optional.ofNullable(settings(variant).get(key)))
+                                .distinct()
+                                .count()
+                        > 1)
+                .forEach(key -> columns.put(shortened(key), variant -> shownValue(variant, key)));
+        return columns;
+    }
+
+    /** Returns a variant's name without the values that it sets. */
+    private static String origin(Variant variant) {
+        String name = variant.name().equals(Variant.UNCHANGED) ? "" : variant.name();
+        for (String setting : variant.subject().overrides().shown()) {
+            name = name.replace(", " + setting, "").replace(setting, "");
+        }
+        return name;
+    }
+
+    private static Map<String, String> settings(Variant variant) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        for (String setting : variant.subject().overrides().shown()) {
+            int equals = setting.indexOf('=');
+            settings.put(setting.substring(0, equals), setting.substring(equals + 1));
+        }
+        return settings;
+    }
+
+    private static String shownValue(Variant variant, String key) {
+        String set = settings(variant).get(key);
+        if (set != null) {
+            return set;
+        }
+        String own = valueIn(variant.subject().scenario(), key);
+        return own.isEmpty()
+                ? Variant.UNCHANGED
+                : Overrides.shown(key + "=" + own).substring(key.length() + 1);
     }
 
     private static String commonKey(List<Variant> variants) {

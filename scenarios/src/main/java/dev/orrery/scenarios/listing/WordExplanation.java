@@ -84,7 +84,10 @@ public final class WordExplanation {
         if (word.equals(Threshold.ERROR_RATE)) {
             explanations.add(word + ": 100% minus answered.\n");
         }
-        String listed = MetricKind.named(word).map(MetricKind::example).orElse(word);
+        String listed = MetricKind.named(word)
+                .filter(metric -> !metric.isBalance())
+                .map(MetricKind::example)
+                .orElse(word);
         // A workload and its model have the same name and description.
         Set<String> described = new HashSet<>();
         for (Map<String, Object> item : Items.ALL) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The scenario for a Maelstrom test, with the limits of each metric. */
 public record MaelstromScenario(
-        MaelstromWorkload kind, Cluster cluster, Load load, Network network, Map<String, List<String>> limits) {
+        MaelstromWorkload kind, Cluster cluster, Load load, Network network, Map<String, String> limits) {
     /** The time without faults and load before the last reads. Half as much follows for their answers. */
     private static final int QUIET_SECONDS = 10;
 
@@ -136,10 +136,7 @@ public record MaelstromScenario(
 
     private List<String> thresholds() {
         return limits.entrySet().stream()
-                .map(limit -> limit.getKey() + ": "
-                        + limit.getValue().stream()
-                                .map(MaelstromScenario::quoted)
-                                .toList())
+                .map(limit -> limit.getKey() + ": " + limit.getValue())
                 .toList();
     }
 

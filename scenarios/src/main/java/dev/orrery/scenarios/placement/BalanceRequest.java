@@ -6,13 +6,13 @@ import dev.orrery.reports.balance.BalanceReport;
 import dev.orrery.reports.balance.CacheReplay;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.HitRates;
+import dev.orrery.reports.balance.LoadLimit;
 import dev.orrery.reports.balance.ObservedLoad;
 import dev.orrery.reports.balance.PolicyComparison;
 import dev.orrery.reports.balance.ReplayWindow;
 import dev.orrery.reports.balance.Replication;
 import dev.orrery.reports.balance.SimulationInput;
 import dev.orrery.reports.balance.SimulationReport;
-import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.balance.TrafficReader;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.UnreadableFileException;
@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 public record BalanceRequest(
         ChosenPlacement chosen,
         Replication replication,
-        List<Threshold> limits,
+        List<LoadLimit> limits,
         @Nullable SimulationInput simulated,
         @Nullable CacheReplay caches) {
     /** Smaller inputs are done before a progress bar would help. */

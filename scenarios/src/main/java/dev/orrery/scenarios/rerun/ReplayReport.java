@@ -46,9 +46,7 @@ public final class ReplayReport {
 
     /** Returns the verdict on all of them. */
     public Verdict verdict() {
-        return count(Verdict.FAIL) > 0
-                ? Verdict.FAIL
-                : count(Verdict.INCONCLUSIVE) > 0 ? Verdict.INCONCLUSIVE : Verdict.PASS;
+        return Verdict.worst(items.stream().map(Item::verdict));
     }
 
     /** Returns the report as a JSON document. */

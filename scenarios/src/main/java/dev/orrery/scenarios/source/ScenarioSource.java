@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.source;
 
-import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
@@ -8,9 +7,7 @@ import dev.orrery.scenarios.library.Library;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -20,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntSupplier;
-import java.util.stream.Stream;
 
 /** Opens the text of a scenario: a file, a bundled scenario, or standard input. */
 public final class ScenarioSource {
@@ -97,25 +93,19 @@ public final class ScenarioSource {
         return words.size() > 1 || (isFolder(words.get(0)) && !Library.has(words.get(0)));
     }
 
-    /** Returns the YAML files below a directory, except those that are hidden or belong to runs. Any other argument stands for itself. */
+    /** Returns the YAML files below a directory, except those that are hidden or that Orrery wrote. Any other argument stands for itself. */
     public static List<String> expand(String word) {
         if (!areSeveral(List.of(word))) {
             return List.of(word);
         }
-        Path root = Path.of(word);
-        try (Stream<Path> all = Files.walk(root, FileVisitOption.FOLLOW_LINKS)) {
-            List<Path> files = all.filter(file -> file.toString().matches("(?i).*\\.ya?ml"))
-                    .filter(file -> !root.relativize(file).toString().matches("(.*[/\\\\])?(\\.|runs[/\\\\]).*"))
-                    .filter(file -> !(file.endsWith(RunFolder.PLAN) || file.endsWith(RunFolder.SCENARIO))
-                            || Files.notExists(file.resolveSibling(RunFolder.RESULT)))
-                    .sorted()
-                    .toList();
+        try {
+            List<Path> files = ScenarioFiles.below(Path.of(word));
             if (files.isEmpty()) {
                 throw new UsageException("the directory '" + word + "' has no .yaml or .yml files");
             }
             files.forEach(Invocation::addInput);
             return files.stream().map(Path::toString).toList();
-        } catch (IOException | UncheckedIOException failed) {
+        } catch (IOException failed) {
             throw new UsageException("cannot read " + word + ": " + failed.getMessage(), failed);
         }
     }

@@ -84,13 +84,36 @@ public record FailureFolders(ScenarioArgument argument, Path base, Progress prog
                 throw new NotDeterministicException("seed " + seed.brief() + " had " + group.events()
                         + " events in the sweep, but " + run.result().extent().events() + " when it was replayed");
             }
-            Reproduction command = argument.reproduction(folder.path(), seed, List.of());
-            Report.writePage(
-                    folder, SavedRun.save(folder, argument.subject(), run, command.anywhere(), command.arguments()));
-            folder.finish();
+            save(run, folder, seed);
             folder.link();
             return Optional.of(folder.path());
         }
+    }
+
+    /** Writes the runs of the worst seeds into the directory of the sweep, where they replace none of the user's runs. */
+    public void writeWorst(Summary summary, SweepFolder sweep) throws FolderException, NotDeterministicException {
+        Path directory = sweep.path();
+        for (long worst : summary.worstSeeds()) {
+            Seed seed = new Seed(worst);
+            try (RunFolder folder = RunFolder.begin(
+                    directory.resolveSibling(""),
+                    String.valueOf(directory.getFileName()),
+                    seed,
+                    argument.subject().text())) {
+                RunOptions options = RunOptions.DEFAULT.progress(progress);
+                FinishedRun run = new TracedRun(argument.subject(), seed, options, folder).ifItFails();
+                if (!progress.isCancelled()) {
+                    save(run, folder, seed);
+                }
+            }
+        }
+    }
+
+    private void save(FinishedRun run, RunFolder folder, Seed seed) throws FolderException {
+        Reproduction command = argument.reproduction(folder.path(), seed, List.of());
+        Report.writePage(
+                folder, SavedRun.save(folder, argument.subject(), run, command.anywhere(), command.arguments()));
+        folder.finish();
     }
 
     private static FinishedRun repeat(TracedRun run, Seed seed) throws FolderException, NotDeterministicException {

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.ResultSize;
 import dev.orrery.scenarios.source.InputFile;
+import dev.orrery.sim.random.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,6 +73,11 @@ public final class SweepFolder {
         return path.resolve("part" + suffix + ".json");
     }
 
+    /** Returns the directory. */
+    public Path path() {
+        return path;
+    }
+
     /** Returns the HTML report. */
     public Path report() {
         return path.resolve("report" + suffix + ".html");
@@ -82,7 +88,11 @@ public final class SweepFolder {
         Path state = directory.resolve("part.json");
         if (Files.exists(state) && Files.exists(directory.resolve("summary.json"))) {
             try {
-                String html = new SweepPage(new Summary(PartFile.read(InputFile.read(state)))).html();
+                Summary summary = new Summary(PartFile.read(InputFile.read(state)));
+                List<Long> worstSeeds = summary.worstSeeds().stream()
+                        .filter(seed -> Files.isDirectory(directory.resolve(new Seed(seed).brief())))
+                        .toList();
+                String html = new SweepPage(summary, List.of(), worstSeeds).html();
                 OutputFile.write(directory.resolve(RunFolder.REPORT), OutputKind.SUMMARY, html);
             } catch (IllegalArgumentException corrupt) {
                 throw new UsageException("cannot read " + state + ": " + corrupt.getMessage(), corrupt);
@@ -141,17 +151,20 @@ public final class SweepFolder {
      * Writes the summary and the state of the sweep, if it {@linkplain ResultSize#replaces replaces} the earlier result.
      *
      * @param stored the groups whose examples get run directories, to which the report links
+     * @param storesWorst whether the worst seeds get run directories in this directory
      * @return whether they were written
      * @throws FolderException if a file cannot be written
      */
-    public boolean keep(Summary summary, List<Group> stored) throws FolderException {
+    public boolean keep(Summary summary, List<Group> stored, boolean storesWorst) throws FolderException {
         if (!size(summary).replaces(earlier)) {
             return false;
         }
         try (Draft draft = Draft.begin(path, OutputKind.SUMMARY)) {
             draft.write(String.valueOf(part().getFileName()), PartFile.text(summary.part()));
             draft.writeText(String.valueOf(summary().getFileName()), out -> SummaryJson.write(summary, null, out));
-            draft.write(String.valueOf(report().getFileName()), new SweepPage(summary, stored).html());
+            draft.write(
+                    String.valueOf(report().getFileName()),
+                    new SweepPage(summary, stored, storesWorst ? summary.worstSeeds() : List.of()).html());
             draft.commit();
         }
         return true;

@@ -19,11 +19,13 @@ import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.sweep.SeedSpread.Sample;
+import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The HTML report of a sweep. Apart from its links, it depends only on the summary, so local, merged and Spark sweeps have the same report. */
@@ -34,17 +36,19 @@ final class SweepPage {
     private final SweepImpact impact;
     private final List<String> arguments;
     private final List<Group> stored;
+    private final List<Long> worstSeeds;
     private final PageFrame page;
 
     /** The thresholds that the page has not stated yet. */
     private final List<Summary.Threshold> unstated;
 
     SweepPage(Summary summary) {
-        this(summary, List.of());
+        this(summary, List.of(), List.of());
     }
 
-    /** Creates a report that links to the run directories of some groups. */
-    SweepPage(Summary summary, List<Group> stored) {
+    /** Creates a report that links to the run directories of some groups, and of the worst seeds, which are beside it. */
+    SweepPage(Summary summary, List<Group> stored, List<Long> worstSeeds) {
+        this.worstSeeds = worstSeeds;
         this.stored = stored;
         this.summary = summary;
         impact = summary.tally().impact;
@@ -66,8 +70,10 @@ final class SweepPage {
         groups("failures", "Failures", summary.failures(), Verdict.FAIL);
         groups("doubts", "Inconclusive runs", summary.doubts(), Verdict.INCONCLUSIVE);
         nextCommands();
-        kinds();
         thresholds();
+        worstRuns();
+        kinds();
+        Optional.ofNullable(summary.tally().scenario).ifPresent(scenario -> scenario.write(page));
         spreads();
         CoverageSection.write(page, summary);
         page.folded("origin", "Provenance");
@@ -152,7 +158,12 @@ final class SweepPage {
 
     private void links(Group group) {
         if (stored.contains(group)) {
-            page.markup().open("p").text("Open the run of seed");
+            page.markup()
+                    .open("p")
+                    .text(
+                            group.count() > group.examples().size()
+                                    ? "The runs of some examples are stored. Open the run of seed"
+                                    : "Open the run of seed");
             group.examples().stream()
                     .map(seed -> new Seed(seed).brief())
                     .forEach(seed -> page.markup()
@@ -193,7 +204,7 @@ final class SweepPage {
         if (unstated.isEmpty() && summary.plan().goals().isEmpty()) {
             return;
         }
-        page.section("goals", "Goals and thresholds");
+        page.lead("goals", "Goals and thresholds");
         for (Summary.Threshold row : unstated) {
             page.check(row.verdict(), row.name() + ": " + row.words());
         }
@@ -201,6 +212,26 @@ final class SweepPage {
                 .name("goal", goal -> goal)
                 .count("seeds that reached it", goal -> summary.goal(goal).runs())
                 .writeIfAny(page.markup());
+    }
+
+    private void worstRuns() {
+        if (!worstSeeds.isEmpty()) {
+            page.lead("worst", worstSeeds.size() == 1 ? "Worst seed" : "Worst seeds");
+        }
+        for (long worst : worstSeeds) {
+            String seed = new Seed(worst).brief();
+            List<String> limits = summary.thresholds().stream()
+                    .filter(row -> row.worstSeed() == worst)
+                    .map(Summary.Threshold::name)
+                    .distinct()
+                    .toList();
+            page.markup()
+                    .open("p")
+                    .element("a", "Open the run of seed " + seed, "href", seed + "/" + RunFolder.REPORT)
+                    .text(limits.isEmpty() ? "" : ", the worst for " + Counted.listed(limits))
+                    .close()
+                    .line();
+        }
     }
 
     private void spreads() {

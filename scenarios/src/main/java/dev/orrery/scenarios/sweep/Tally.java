@@ -13,6 +13,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.ArrayList;
@@ -59,6 +60,10 @@ public final class Tally {
 
     /** The scenario and the options that run a seed, for the report of a merged sweep; empty if unknown. */
     List<String> arguments = List.of();
+
+    /** The scenario for the report; null if unknown. */
+    @Nullable
+    SweptScenario scenario;
 
     private Sums sums = new Sums(0, 0, 0, 0, new OperationCounts(0, 0, 0, 0), RequestCounts.NONE);
 
@@ -211,6 +216,7 @@ public final class Tally {
         faults.add(others.faults);
         impact.add(others.impact);
         arguments = arguments.isEmpty() ? others.arguments : arguments;
+        scenario = scenario == null ? others.scenario : scenario;
         others.faultWarnings.rows().forEach(faultWarnings::add);
         situations.add(others.situations);
         thresholds.add(others.thresholds);
@@ -242,8 +248,10 @@ public final class Tally {
         exercise.merge(check, reason, (one, other) -> one.compareTo(other) <= 0 ? one : other);
     }
 
-    /** Prepares the reports, which a merge writes without the scenario: keeps the command of a run, and hides private values in messages. */
-    public void prepareReports(Reproduction run, Redaction redaction) {
+    /** Prepares the reports, which a merge writes without the scenario: keeps its description and the command of a run, and hides private values. */
+    public void prepareReports(Reproduction run, Subject subject) {
+        Redaction redaction = new Redaction(subject.text());
+        scenario = SweptScenario.of(subject.scenario(), redaction);
         arguments = run.arguments();
         failures.redact(redaction);
         doubts.redact(redaction);

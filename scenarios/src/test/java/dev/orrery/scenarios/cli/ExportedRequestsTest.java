@@ -117,9 +117,10 @@ final class ExportedRequestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"csv, failed<21%, 3", "jepsen-edn, answered>80%, 3", "csv, failed<50%, 0"})
-    void limitThatDependsOnABacklogIsInconclusive(String format, String limit, int exitCode) throws IOException {
-        // With seed 1, 28% of the requests fail in the run, most of them because they are late.
+    @CsvSource({"csv, failed<21%, 3", "jepsen-edn, answered>80%, 1", "csv, failed<50%, 0"})
+    void limitThatDependsOnABacklogNeedsTheTimeoutThatAHistoryStates(String format, String limit, int exitCode)
+            throws IOException {
+        // With seed 1, 31% of the requests are not answered in the run, most of them because they are late.
         String backlog = """
                 name: backlog
                 system: {name: raft-kv, nodes: 3}

@@ -131,7 +131,7 @@ final class FollowedAdviceTest {
                         "workload.driver.max-pool-size=500"),
                 advice(
                         "use 'rate', or limit 'unavailable'",
-                        RAFT.replace("rate: 20/s", "think: 50ms") + OUTAGE + "thresholds: {answered: '> 50%'}",
+                        RAFT.replace("rate: 20/s", "think: 50ms") + OUTAGE + "thresholds: {answered: '> 90%'}",
                         "workload.think=null & workload.rate=20/s",
                         "thresholds={unavailable: '< 5s'}"));
     }

@@ -74,7 +74,8 @@ final class LogReportTest {
         "--threshold=failed<1%, 3",
         "--threshold=p99<9, 2",
         "--threshold=p100<9ms, 0",
-        "--threshold=p1<9ms, 2",
+        "--threshold=p1<9ms, 0",
+        "--threshold=p<9ms, 2",
         "--threshold=takeover<1s, 2",
         "--time-unit=s, 2"
     })

@@ -133,7 +133,7 @@ final class MaelstromCommandTest {
             --availability=2         | a number from 0 to 1
             --readable=.             | --readable applies only to scripts
             --concurrency=n          | such as 10 or 2n
-            --threshold=messages/op  | is not a metric with a limit
+            --threshold=messages/op  | is not a threshold
             --threshold=message/op<3 | messages/op'?
             """)
     void wrongOptionIsRefusedWithItsCure(String option, String text) {

@@ -21,7 +21,7 @@ final class MetricRulesTest {
     @Test
     void anyPercentileShowsTheRulesForLatenciesOnly() {
         String text = explain("read-latency.p95");
-        assertTrue(text.contains("omitted if it was rejected faster than the median success"), text);
+        assertTrue(text.contains("Latency starts when a request is due"), text);
         assertFalse(text.contains("Time without requests"), text);
     }
 

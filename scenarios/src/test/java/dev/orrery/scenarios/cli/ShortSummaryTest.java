@@ -308,7 +308,7 @@ final class ShortSummaryTest {
     @Test
     void comparisonOfCachesWithSeeds0To2HasHitRatesAndNoOutageForAMiss() throws IOException {
         List<String> lines = orrery("compare", CACHES, "--set", "system.options.cache-size=5", "--seeds", "3");
-        List<String> columns = cells(lines, "variant  ");
+        List<String> columns = cells(lines, "cache-size  ");
         List<String> row = cells(lines, "baseline");
         assertEquals(
                 List.of("none", true),

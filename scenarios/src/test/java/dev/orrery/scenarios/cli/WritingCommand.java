@@ -25,6 +25,13 @@ enum WritingCommand {
     SHRINK_RUN("shrink ~/out/fail/0x7 --budget 5", "", "fail/0x7/shrunk.yaml"),
     EXPLAIN("explain ~/out/fail/0x7 --points 2 --tries 1", "", "fail/0x7/explanation.json"),
     BALANCE("balance -n a,b -k IN --no-ranking --no-charts --out ~/out", "keys.txt", "balance.json"),
+    BALANCE_JUNIT(
+            "balance -n a,b -k IN --no-ranking --no-charts --out ~/runs --threshold peak-to-mean<9 --junit ~/out/junit.xml",
+            "keys.txt",
+            "junit.xml"),
+    REPORT_JUNIT(
+            "report IN --no-charts --out ~/runs --threshold failed<=100% --junit ~/out/junit.xml",
+            "history.csv", "junit.xml"),
     REPORT_HISTORY("report IN --out ~/out", "history.csv", "report.html"),
     REPORT_RUN("report ~/out/fail/0x7", "", "fail/0x7/report.html"),
     REPORT_INDEX("report ~/out/fail", "", "fail/index.html"),
@@ -33,6 +40,8 @@ enum WritingCommand {
             "compare IN --set duration=2s --seeds 2 --out ~/out",
             "pass.yaml",
             "pass/compare/duration=2s/0x0..0x1/report.html"),
+    COMPARE_JUNIT(
+            "compare IN --set duration=2s --seeds 2 --out ~/runs --junit ~/out/junit.xml", "pass.yaml", "junit.xml"),
     ASSESS("assess IN --seeds 1 --out ~/out", "pass.yaml", "pass/assess/0x0..0x0/report.html"),
     EXPORT("export IN --to elle-json --out ~/out/history.json", "runs/fail/0x7/history.edn", "history.json"),
     PLAY("play IN --out ~/out", "paxos.yaml", "index.html"),

@@ -54,7 +54,8 @@ final class ComparedMetricsTest {
                 RAFT.replace("raft-kv", "dynamo-kv").replace("register", "mv-register")
                         + ", faults: [{add-node: {}, at: 2s}]",
                 "system: {name: load-balancer, options: {cache-size: 5}}, workload: requests",
-                lock + "leader-election, faults: [{pause: {target: {role: holder}}, at: 1s, for: 2s}]",
+                lock
+                        + "{name: leader-election, timeout: 2s}, faults: [{pause: {target: {role: holder}}, at: 1s, for: 2s}]",
                 lock + "{name: scheduled-job, options: {period: 1s}}")) {
             List<Difference> rows = compare(keys, keys, "1").differences().stream()
                     .filter(row -> !row.measure().kind().isShareOfRuns())
@@ -142,12 +143,12 @@ final class ComparedMetricsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', true", "', network: {latency: 20ms}', false"})
-    void winByBalanceAloneIsQualified(String slower, boolean isQualified) {
+    @CsvSource({"'', 2", "', network: {latency: 20ms}', 1", "', thresholds: {balance.requests: < 9x}', 1"})
+    void balanceNamesAWinnerOnlyIfItIsLimited(String further, int leaders) {
         String keys = "system: {name: load-balancer, options: {policy: %s}}, workload: {name: requests, keys: 1}";
         List<Variant> variants = List.of(
                 new Variant("a", subject(keys.formatted("round-robin"))),
-                new Variant("b", subject(keys.formatted("hash") + slower)));
+                new Variant("b", subject(keys.formatted("hash") + further)));
         BestVariant best = PairedRuns.compare(
                         new ComparisonState(variants, SeedRange.parse("12")),
                         1,
@@ -156,8 +157,7 @@ final class ComparedMetricsTest {
                         () -> {})
                 .best();
 
-        assertEquals(variants.subList(0, 1), best.leaders(), "seeds 0 to 11");
-        assertEquals(isQualified, best.sentence().contains("for clients"), best::sentence);
+        assertEquals(variants.subList(0, leaders), best.leaders(), "seeds 0 to 11");
     }
 
     @Test

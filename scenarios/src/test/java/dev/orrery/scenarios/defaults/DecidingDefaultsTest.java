@@ -9,6 +9,7 @@ import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,9 +96,11 @@ final class DecidingDefaultsTest {
     @Test
     void partitionWithoutEffectDoesNotExtendThePatience() {
         String text =
-                "system: {name: redlock, servers: 5, options: {ttl: 1s}}\nworkload: critical-section\nduration: 30s\n"
-                        + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 2s}, {partition: {between: [n4, n5]}, every: 6s, for: 1s}]";
-        assertEquals(Verdict.FAIL, run(text).result().outcome().verdict());
+                "system: ricart-agrawala-lock\nworkload: critical-section\nduration: 30s\nchecks: [deadlock-free]\n"
+                        + "faults: [{kill: n2, at: 2s, for: 300ms}, {partition: {between: [c1, c2]}, every: 6s, for: 1s}]";
+        CheckVerdict check = run(text).result().checks().get(0);
+        assertEquals(Verdict.FAIL, check.verdict());
+        assertEquals(23e9, (double) Objects.requireNonNull(check.at()), 2e9);
     }
 
     @Test

@@ -314,6 +314,7 @@ final class GeneratedScenariosTest {
                 .requests()
                 .value(MetricKind.ANSWERED)
                 .orElseThrow()
+                .value()
                 .doubleValue();
     }
 
@@ -342,7 +343,11 @@ final class GeneratedScenariosTest {
         for (int offset = 0; offset < 3; offset++) {
             Seed seed = new Seed(generated.seed() + offset);
             FinishedRun each = Runs.run(subject, seed, RunOptions.LEAN.maxEvents(MAX_EVENTS));
-            sum += each.requests().value(MetricKind.ANSWERED).orElseThrow().doubleValue();
+            sum += each.requests()
+                    .value(MetricKind.ANSWERED)
+                    .orElseThrow()
+                    .value()
+                    .doubleValue();
         }
         return sum / 3;
     }

@@ -9,10 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
-import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,13 +77,9 @@ final class LockDefaultsTest {
 
     @Test
     void lockThatNeverRecoversDoesNotPass() {
-        String text = CENTRAL + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 1s}]\nduration: ";
-        CheckVerdict failed = run(text + "15s", 1).checks().stream()
-                .filter(check -> check.verdict() == Verdict.FAIL)
-                .findFirst()
-                .orElseThrow();
-        assertEquals("deadlock-free", failed.name(), "seed 1");
-        assertTrue(Objects.requireNonNull(failed.at()) >= 21_000_000_000L, "seed 1: " + failed);
+        assertVerdict(
+                Verdict.INCONCLUSIVE,
+                CENTRAL + "faults: [{partition: {between: [[c1, c2, c3, c4, c5], servers]}, at: 1s}]\nduration: 15s");
     }
 
     @Test

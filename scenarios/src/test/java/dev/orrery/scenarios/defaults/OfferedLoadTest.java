@@ -48,7 +48,7 @@ final class OfferedLoadTest {
     }
 
     private static double answered(FinishedRun run) {
-        return run.requests().value(MetricKind.ANSWERED).orElseThrow().doubleValue();
+        return run.requests().value(MetricKind.ANSWERED).orElseThrow().value().doubleValue();
     }
 
     @Test

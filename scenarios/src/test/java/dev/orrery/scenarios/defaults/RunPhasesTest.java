@@ -57,6 +57,24 @@ final class RunPhasesTest {
         assertVerdict(expected, LATE_KILL + "thresholds: {unavailable: \"< " + limit + "\"}");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "rate: 20/s, 9990ms, 2s, FAIL",
+        "rate: 2/s, 9700ms, 2s, FAIL",
+        "think: 2s, 9s, 2s, FAIL",
+        "rate: 2/s, 9700ms, 10s, PASS"
+    })
+    void outageOfALateFaultCountsAlthoughNoRequestWasDueBeforeTheEnd(
+            String load, String at, String limit, Verdict expected) {
+        assertVerdict(expected, """
+                system: {name: raft-kv, nodes: 3}
+                duration: 10s
+                workload: {name: register, %s}
+                faults: [{kill: [n1, n2], at: %s, for: 8s}]
+                thresholds: {unavailable: "< %s"}
+                """.formatted(load, at, limit));
+    }
+
     @Test
     void faultAfterAThresholdsPeriodDoesNotCountInIt() {
         assertVerdict(Verdict.PASS, RAFT + """
@@ -133,9 +151,20 @@ final class RunPhasesTest {
     }
 
     @Test
+    void faultThatHitsTheFirstHolderIsMeasured() {
+        assertVerdict(Verdict.FAIL, """
+                system: {name: raft-lock, servers: 3, options: {lease: 2s, fencing: true}}
+                duration: 20s
+                workload: {name: critical-section, clients: 3, think: 50ms, timeout: 5s, options: {length: 400ms}}
+                faults: [{pause: holder, when: {event: lock-acquired, after: 100ms}, for: 4s}]
+                thresholds: {answered: ">= 100%"}
+                """);
+    }
+
+    @Test
     void attemptsAreCountedUntilTheDuration() {
         RunResult result = run(RAFT + "faults: [{kill: [n1, n2], at: 5s}]", 1);
-        assertEquals(600, result.attempts().operations(), 100);
+        assertEquals(600, (double) result.attempts().operations(), 100);
     }
 
     @Test

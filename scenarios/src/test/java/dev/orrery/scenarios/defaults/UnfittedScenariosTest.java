@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class UnfittedScenariosTest {
     private static final int SCENARIOS_PER_INCONCLUSIVE = 40;
 
-    /** Returns a scenario with generous limits. A closed loop limits only outages, because its percentages are bounds. */
+    /** Returns a scenario with generous limits. */
     private static String scenario(long seed) {
         PlainScenario plain = new PlainScenario(seed);
         RandomStream random = plain.random;
@@ -35,9 +35,7 @@ final class UnfittedScenariosTest {
                 "faults: [" + plain.fault("every: " + random.between(3, 4) + "s", random.between(300, 1_500)) + "]";
             default -> "nemesis: " + random.pick(List.of("crashes", "partitions", "network", "all"));
         };
-        List<String> limits = isClosed
-                ? List.of("unavailable: \"< 2m\"")
-                : List.of("unavailable: \"< 2m\"", "answered: \">= 1%\"", "op-latency.p50: \"< 1m\"");
+        List<String> limits = List.of("unavailable: \"< 2m\"", "answered: \">= 1%\"", "op-latency.p50: \"< 1m\"");
         return plain.head(isClosed) + "duration: " + seconds + "s\n" + faults + "\n"
                 + (heal < seconds ? "heal: " + heal + "s\n" : "")
                 + (random.below(3) == 0 ? "" : "thresholds: {" + random.pick(limits) + "}\n");

@@ -78,9 +78,7 @@ final class LockZonesTest {
         RunResult result = inZones(RAFT, "leader-election", "faults: [{kill: holder, at: 8s}]");
         assertEquals(
                 List.of(""),
-                ZoneOutages.andOverall(result).stream()
-                        .map(Outage::scope)
-                        .toList());
+                ZoneOutages.andOverall(result).stream().map(Outage::scope).toList());
     }
 
     @ParameterizedTest

@@ -6,7 +6,9 @@ import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Outages.Outage;
 import dev.orrery.sim.request.Request;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An outage of one client or key, while others get responses.
@@ -59,6 +62,32 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
         }
         found.sort(Comparator.comparingDouble(ScopedOutage::chance));
         return found;
+    }
+
+    /**
+     * Returns whether an outage may last until the end of a run, because some client or key has several misses after the last success of
+     * their operation. This takes one pass over the requests, which must be in the order in which they were sent.
+     */
+    public static boolean mayLast(List<Request> requests, long bound) {
+        record Operations(@Nullable Object scope, String name) {}
+        Predicate<Request> isMissed = OperationOutage.isMissed(bound);
+        Set<Operations> recovered = new LinkedHashSet<>();
+        Map<@Nullable Object, Integer> misses = new LinkedHashMap<>();
+        for (Request request : requests.reversed()) {
+            for (Object scope : Arrays.asList(request.client(), request.key())) {
+                Operations own = new Operations(scope, request.name());
+                if (!isMissed.test(request)) {
+                    // A transaction has several keys, and one that only reads does not show that writes work.
+                    if (request.succeeded() && !request.name().equals("txn")) {
+                        recovered.add(own);
+                    }
+                } else if (!recovered.contains(own)
+                        && misses.merge(scope, 1, Integer::sum) >= OperationOutage.MIN_MISSED) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     /** Returns whether it affects a client, and not a key. */

@@ -20,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
@@ -35,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 @API(status = STABLE, since = "0.1.0")
 public final class History {
+    /** The error of a failed operation whose file states none. */
+    @API(status = INTERNAL)
+    public static final String NO_REASON = "no reason is given";
 
     /** The position of an operation that had no effect, or whose position the system did not report. */
     public static final long NOWHERE = -1;
@@ -98,6 +102,7 @@ public final class History {
     private boolean isTimed = true;
     private boolean hasClock = true;
     private @Nullable Provenance provenance;
+    private Supplier<@Nullable Measurement> measurement = () -> null;
     private @Nullable Reading reading;
 
     /** Creates an empty history. */
@@ -273,6 +278,18 @@ public final class History {
     /** Sets the run that recorded this history. Pass null if the history has a different origin. */
     public void setProvenance(@Nullable Provenance run) {
         provenance = run;
+    }
+
+    /** Returns how a run measured this history, or null if that is unknown. A history that is derived from it has no measurement. */
+    @API(status = INTERNAL)
+    public @Nullable Measurement measurement() {
+        return measurement.get();
+    }
+
+    /** Sets how a run measured this history. Most runs of a sweep never need it, so it is computed on demand. */
+    @API(status = INTERNAL)
+    public void setMeasurement(Supplier<@Nullable Measurement> measured) {
+        measurement = measured;
     }
 
     /** Returns the fields from which this history was read, or null if it was not read from a format with named fields. */

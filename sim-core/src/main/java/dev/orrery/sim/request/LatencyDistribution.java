@@ -3,93 +3,108 @@ package dev.orrery.sim.request;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/** A set of latencies in nanoseconds, with exact percentiles. The statistics require at least one latency. */
+/**
+ * A set of latencies in nanoseconds, with exact percentiles. The statistics require at least one latency.
+ *
+ * <p>Each statistic is the larger of its values for all requests and for the successes, so that quick rejections cannot make a system look
+ * fast.
+ */
 public final class LatencyDistribution {
+    private final SortedLatencies successes;
+    private final SortedLatencies failures;
 
-    private final long[] sorted;
-
-    /** The number of positions in {@link #sorted} that are used. */
-    private final int size;
-
-    /** For each position in {@link #sorted}, the number of requests up to and including it. Empty without batches. */
-    private final long[] ranks;
-
-    private LatencyDistribution(long[] latencies, int size, List<Request> batches) {
-        sorted = latencies;
-        this.size = size;
-        Arrays.sort(sorted, 0, size);
-        ranks = new long[batches.isEmpty() ? 0 : size];
-        for (Request batch : batches) {
-            ranks[Arrays.binarySearch(sorted, batch.latency())] += batch.count() - 1;
-        }
-        for (int i = 0; i < ranks.length; i++) {
-            ranks[i] += 1 + (i == 0 ? 0 : ranks[i - 1]);
-        }
+    private LatencyDistribution(SortedLatencies successes, SortedLatencies failures) {
+        this.successes = successes;
+        this.failures = failures;
     }
 
     /** Returns the distribution of the given latencies. */
     public static LatencyDistribution of(LongStream latencies) {
-        long[] all = latencies.toArray();
-        return owning(all, all.length);
+        return owning(latencies.toArray(), new long[0]);
     }
 
     /** Returns the distribution of the latencies of all the given requests. */
     public static LatencyDistribution of(List<Request> requests) {
-        long[] latencies = new long[requests.size()];
-        Arrays.setAll(latencies, index -> requests.get(index).latency());
         return new LatencyDistribution(
-                latencies, latencies.length, RequestLedger.select(requests, request -> request.count() > 1));
+                SortedLatencies.of(RequestLedger.select(requests, Request::succeeded)),
+                SortedLatencies.of(RequestLedger.select(requests, request -> !request.succeeded())));
     }
 
-    /** Returns the distribution of the start of an array, which it sorts and keeps, because a copy may not fit in memory. */
-    public static LatencyDistribution owning(long[] latencies, int size) {
-        return new LatencyDistribution(latencies, size, List.of());
+    /** Returns the distribution of two arrays, which it sorts and keeps, because a copy may not fit in memory. */
+    public static LatencyDistribution owning(long[] successes, long[] failures) {
+        return new LatencyDistribution(
+                new SortedLatencies(successes, List.of()), new SortedLatencies(failures, List.of()));
     }
 
     /** Returns the number of requests. */
     public long count() {
-        return ranks.length == 0 ? size : ranks[ranks.length - 1];
+        return successes.count() + failures.count();
     }
 
     /** Returns the smallest latency that at least this fraction of the requests did not exceed. */
     public long quantile(double fraction) {
+        return quantile(fraction, 0, 0);
+    }
+
+    /** Returns a quantile as it would be with further successes, of which some take no time and the others {@link Long#MAX_VALUE}. */
+    public long quantile(double fraction, long instant, long endless) {
+        long rank = rank(fraction, count() + instant + endless) - instant;
+        long further = successes.count() + instant + endless;
+        long successRank = further == 0 ? 0 : rank(fraction, further) - instant;
+        if (rank > count() || successRank > successes.count()) {
+            return Long.MAX_VALUE;
+        }
+        return Math.max(rank < 1 ? 0 : at(rank), successRank < 1 ? 0 : successes.at(successRank));
+    }
+
+    private static long rank(double fraction, long count) {
         // In binary arithmetic, 0.07 times 100 would be more than 7.
-        long rank = BigDecimal.valueOf(fraction)
-                .multiply(BigDecimal.valueOf(count()))
-                .setScale(0, RoundingMode.CEILING)
-                .longValue();
-        int found = ranks.length == 0 ? (int) Math.max(0, rank - 1) : Arrays.binarySearch(ranks, rank);
-        return sorted[found < 0 ? -found - 1 : found];
+        return Math.max(
+                1,
+                BigDecimal.valueOf(fraction)
+                        .multiply(BigDecimal.valueOf(count))
+                        .setScale(0, RoundingMode.CEILING)
+                        .longValue());
+    }
+
+    /** Returns the latency with a rank among all requests, by bisecting the durations. */
+    private long at(long rank) {
+        if (failures.count() == 0) {
+            return successes.at(rank);
+        }
+        long low = 0;
+        long high = Long.MAX_VALUE;
+        while (low < high) {
+            long middle = low + (high - low) / 2;
+            if (successes.countUpTo(middle) + failures.countUpTo(middle) >= rank) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        return low;
     }
 
     /** Returns the median; 0 if there are no latencies. */
     public long median() {
-        return size == 0 ? 0 : quantile(0.5);
+        return count() == 0 ? 0 : quantile(0.5);
     }
 
     /** Returns the maximum. */
     public long max() {
-        return sorted[size - 1];
+        return at(count());
     }
 
     /** Returns the mean, rounded down. */
     public long mean() {
-        BigInteger sum = BigInteger.ZERO;
-        long small = 0;
-        for (int i = 0; i < size; i++) {
-            long requests = ranks.length == 0 ? 1 : ranks[i] - (i == 0 ? 0 : ranks[i - 1]);
-            if (requests == 1 && sorted[i] >= 0 && sorted[i] <= Long.MAX_VALUE - small) {
-                small += sorted[i];
-            } else {
-                sum = sum.add(BigInteger.valueOf(sorted[i]).multiply(BigInteger.valueOf(requests)));
-            }
-        }
-        return sum.add(BigInteger.valueOf(small))
+        BigInteger ofSuccesses = successes.sum();
+        return ofSuccesses
+                .add(failures.sum())
                 .divide(BigInteger.valueOf(count()))
+                .max(ofSuccesses.divide(BigInteger.valueOf(Math.max(1, successes.count()))))
                 .longValue();
     }
 }

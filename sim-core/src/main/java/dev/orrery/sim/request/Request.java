@@ -148,7 +148,13 @@ public record Request(
 
     /** Returns this entry as a step of a sequence for which another step is counted. It still has a latency. */
     public Request uncounted() {
-        return new Request(index, client, name, key, dueAt, sentAt, endedAt, timeout, workNanos, outcome, 0, arrivedAt);
+        return counted(0);
+    }
+
+    /** Returns this entry as one that stands for a number of requests. */
+    public Request counted(long requests) {
+        return new Request(
+                index, client, name, key, dueAt, sentAt, endedAt, timeout, workNanos, outcome, requests, arrivedAt);
     }
 
     /** Returns whether it is certain not to succeed in time. */

@@ -159,59 +159,31 @@ public final class RequestLedger {
     }
 
     /**
-     * Returns the requests that the latency metrics cover. A request without success counts with the time that it waited, unless that is
-     * at most the median of the successful requests: a quick rejection must not make a system look fast. A request in progress counts
-     * only if it is already slower than all of them. A request that was sent before the measured period and never finished counts from the
-     * start of that period.
+     * Returns the requests that the latency metrics cover. A request without success counts with the time that it waited. A request in
+     * progress counts only if it is already slower than every success. A request that was sent before the measured period and never
+     * finished counts from the start of that period.
      */
     public List<Request> timed() {
-        List<Request> candidates = candidates();
-        return withoutQuickFailures(candidates, candidates);
-    }
-
-    /**
-     * Returns the {@linkplain #timed timed requests} of each name. A failure is compared with the successes of its own name if there are
-     * any, so that a slower kind of request cannot hide it.
-     */
-    public SortedMap<String, List<Request>> timedByName() {
-        List<Request> candidates = candidates();
-        SortedMap<String, List<Request>> byName =
-                candidates.stream().collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()));
-        byName.replaceAll((name, own) -> withoutQuickFailures(own, own.get(0).succeeded() ? own : candidates));
-        byName.values().removeIf(List::isEmpty);
-        return byName;
-    }
-
-    /** Returns the requests that have a latency in the measured period, with the successful requests first. */
-    private List<Request> candidates() {
-        List<Request> candidates = new ArrayList<>(all.size());
-        List<Request> others = new ArrayList<>();
+        List<Request> timed = new ArrayList<>(all.size());
+        long slowest = -1;
         for (Request request : all) {
             if (isDue(request)) {
-                (request.succeeded() ? candidates : others).add(request);
+                timed.add(request);
+                slowest = request.succeeded() ? Math.max(slowest, request.latency()) : slowest;
             } else if (request.wasSent() && !request.isFinished() && request.sentAt() < from) {
-                others.add(request.from(from));
+                timed.add(request.from(from));
             }
         }
-        others.removeIf(request -> request.outcome() == Outcome.CANCELLED || request.latency() < 0);
-        candidates.addAll(others);
-        return candidates;
+        long slowestSuccess = slowest;
+        return select(
+                timed,
+                request -> request.outcome() != Outcome.CANCELLED
+                        && request.latency() > (request.outcome() == Outcome.IN_PROGRESS ? slowestSuccess : -1));
     }
 
-    /** Filters requests of which the successful requests are first. */
-    private static List<Request> withoutQuickFailures(List<Request> requests, List<Request> reference) {
-        if (requests.isEmpty()
-                || requests.get(requests.size() - 1).succeeded()
-                || !reference.get(0).succeeded()) {
-            return requests;
-        }
-        LatencyDistribution successful = LatencyDistribution.of(select(reference, Request::succeeded));
-        long median = successful.median();
-        return select(
-                requests,
-                request -> request.succeeded()
-                        || request.timedOut()
-                        || request.latency() > (request.outcome() == Outcome.IN_PROGRESS ? successful.max() : median));
+    /** Returns the {@linkplain #timed timed requests} of each name. */
+    public SortedMap<String, List<Request>> timedByName() {
+        return timed().stream().collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()));
     }
 
     /** Filters without a stream, and without a copy if all requests match, because each run of a sweep does so often. */

@@ -16,7 +16,7 @@ public final class NodeConditions implements Observer {
     private static final int MAX_LINKED = 64;
 
     /** The role of a process that takes no part any more, since it has lost synced data. */
-    private static final String HALTED = "halted";
+    public static final String HALTED = "halted";
 
     private final Function<NodeConditions, List<String>> describe;
     private final FactLog log = new FactLog();

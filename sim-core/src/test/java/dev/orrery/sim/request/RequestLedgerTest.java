@@ -18,17 +18,14 @@ final class RequestLedgerTest {
             Long.MAX_VALUE);
 
     @Test
-    void slowerOperationDoesNotHideSlowFailures() {
-        assertEquals(
-                List.of(10L, 3000L),
-                ledger.timedByName().getOrDefault("read", List.of()).stream()
-                        .map(Request::latency)
-                        .toList());
+    void slowFailureRaisesAPercentileAndQuickFailureDoesNotLowerIt() {
+        LatencyDistribution reads = LatencyDistribution.of(ledger.timedByName().getOrDefault("read", List.of()));
+        assertEquals(List.of(10L, 3000L), List.of(reads.quantile(0.1), reads.quantile(0.9)));
     }
 
     @Test
-    void operationThatIsAlwaysRejectedQuicklyHasNoLatency() {
-        assertEquals(List.of("read", "scan"), List.copyOf(ledger.timedByName().keySet()));
+    void meanIsTheLargerOfItsValuesForAllRequestsAndForTheSuccesses() {
+        assertEquals(3336, LatencyDistribution.of(ledger.timed()).mean());
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.node.NodeId;
+import dev.orrery.sim.system.NodeConditions;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,7 @@ final class QuorumRecorder implements Observer {
 
     @Override
     public void role(NodeId node, String role, long at) {
-        if (isLost) {
+        if (isLost || role.equals(NodeConditions.HALTED)) {
             conditionsChanged(at);
         }
     }

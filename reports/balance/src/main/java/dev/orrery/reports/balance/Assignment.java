@@ -225,15 +225,15 @@ final class Assignment {
     /** Returns the loads that the keys and the placement provide, by name. */
     Map<String, Load> loads() {
         Map<String, Load> loads = new LinkedHashMap<>();
-        loads.put(Threshold.KEYS, usage.keys());
+        loads.put(LoadLimit.KEYS, usage.keys());
         if (!subject.isGenerated) {
-            loads.put(Threshold.REQUESTS, usage.requests());
+            loads.put(LoadLimit.REQUESTS, usage.requests());
         }
         if (usage.bytes().total() > 0) {
             loads.put("bytes", usage.bytes());
         }
         if (hasReplicas()) {
-            loads.put(Threshold.REPLICAS, replicaLoad());
+            loads.put(LoadLimit.REPLICAS, replicaLoad());
         }
         return loads;
     }

@@ -110,7 +110,7 @@ public final class BalanceAnalysis {
 
     /** Returns the name of the load that the headline, the changes and the failures are about. */
     String mainLoad() {
-        return current.hasReplicas() ? Threshold.REPLICAS : demand();
+        return current.hasReplicas() ? LoadLimit.REPLICAS : demand();
     }
 
     Load mainLoad(WhatIf after) {
@@ -119,12 +119,12 @@ public final class BalanceAnalysis {
 
     /** Returns the name of the load that reaches the owners of the keys. */
     String demand() {
-        return isKeyless ? Threshold.KEYS : Threshold.REQUESTS;
+        return isKeyless ? LoadLimit.KEYS : LoadLimit.REQUESTS;
     }
 
     /** Returns the word for what a change moves. */
     String movedItems() {
-        return current.hasReplicas() ? Threshold.REPLICAS : Threshold.KEYS;
+        return current.hasReplicas() ? LoadLimit.REPLICAS : LoadLimit.KEYS;
     }
 
     Load load(String name) {

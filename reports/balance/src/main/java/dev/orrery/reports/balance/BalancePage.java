@@ -41,7 +41,7 @@ final class BalancePage {
         report.origin().warnings().forEach(page::warning);
         if (!report.verdicts().isEmpty()) {
             page.verdict(report.verdict(), report.thresholdsMet());
-            report.verdicts().forEach(verdict -> page.check(report.verdict(verdict), verdict.text()));
+            report.verdicts().forEach(verdict -> page.check(verdict.verdict(), verdict.text()));
         }
         if (simulation != null) {
             simulation(simulation);

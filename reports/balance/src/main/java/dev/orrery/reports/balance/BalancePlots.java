@@ -108,7 +108,7 @@ record BalancePlots(BalanceAnalysis analysis) {
                                         + entry.name()
                                         + (entry.isDisruptive() ? " *" : ""))
                                 .toList(),
-                        Stream.of(Threshold.KEYS, analysis.movedItems(), analysis.demand())
+                        Stream.of(LoadLimit.KEYS, analysis.movedItems(), analysis.demand())
                                 .distinct()
                                 .map(load -> group(load, ranking.entries(), entry -> entry.maxOverMean(load)))
                                 .toList(),

@@ -57,7 +57,7 @@ public final class BalanceReport {
     private final Origin origin;
     private final BalanceTables tables;
     private final Findings findings;
-    private final List<Threshold.Verdict> verdicts = new ArrayList<>();
+    private final List<LoadLimit.Result> verdicts = new ArrayList<>();
     private final Goals goals;
     private final String recommendation;
     private final @Nullable SimulationReport simulation;
@@ -71,7 +71,7 @@ public final class BalanceReport {
      */
     public BalanceReport(
             BalanceAnalysis analysis,
-            List<Threshold> thresholds,
+            List<LoadLimit> thresholds,
             Origin origin,
             @Nullable SimulationReport simulation,
             @Nullable ObservedLoad observed,
@@ -83,7 +83,9 @@ public final class BalanceReport {
         this.origin = origin;
         tables = new BalanceTables(analysis);
         findings = new Findings(analysis);
-        thresholds.forEach(threshold -> verdicts.addAll(threshold.check(analysis, observed, hitRates)));
+        for (LoadLimit threshold : thresholds) {
+            threshold.check(analysis, observed, hitRates).forEach(result -> verdicts.add(result.within(origin)));
+        }
         goals = new Goals(analysis, thresholds);
         recommendation = !origin.doubts().isEmpty()
                 ? "Resolve the warning about the input first, because the real servers may have another load."
@@ -149,7 +151,7 @@ public final class BalanceReport {
     /** Returns the words after the verdict, such as {@code 2 of 3 thresholds met}. */
     public String thresholdsMet() {
         long met = verdicts().stream()
-                .filter(each -> verdict(each) == Verdict.PASS)
+                .filter(each -> each.verdict() == Verdict.PASS)
                 .count();
         return met + " of " + Format.count(verdicts().size(), "threshold") + " met" + qualifier();
     }
@@ -166,36 +168,24 @@ public final class BalanceReport {
     }
 
     /** Returns the outcomes of the thresholds. */
-    public List<Threshold.Verdict> verdicts() {
+    public List<LoadLimit.Result> verdicts() {
         return List.copyOf(verdicts);
     }
 
     /** Returns the worst verdict of the thresholds, or a pass if there are none. */
     public Verdict verdict() {
-        return verdicts.stream()
-                .map(this::verdict)
-                .reduce(Verdict.PASS, (worst, next) -> worst == Verdict.PASS || next == Verdict.FAIL ? next : worst);
-    }
-
-    /** Returns the verdict on a threshold. Its value proves nothing if the input is in doubt. */
-    public Verdict verdict(Threshold.Verdict threshold) {
-        if (threshold.isTooClose()) {
-            return Verdict.INCONCLUSIVE;
-        } else if (threshold.passed()) {
-            return origin.uncertainties().isEmpty() ? Verdict.PASS : Verdict.INCONCLUSIVE;
-        }
-        return origin.doubts().isEmpty() ? Verdict.FAIL : Verdict.INCONCLUSIVE;
+        return Verdict.worst(verdicts.stream().map(LoadLimit.Result::verdict));
     }
 
     /** Returns the reason for an inconclusive verdict. */
     public String uncertainty() {
-        return origin.uncertainties().stream()
-                .map(Caveat::text)
+        return Stream.concat(
+                        origin.uncertainties().stream().map(Caveat::text),
+                        verdicts.stream()
+                                .filter(each -> each.verdict() == Verdict.INCONCLUSIVE)
+                                .map(each -> each.found().reason()))
                 .findFirst()
-                .orElse(
-                        analysis.isKeyless
-                                ? "a result is too close to its limit to decide with generated keys: add --keys"
-                                : "the log does not fill the caches, so the real hit rate may be higher: use a longer log");
+                .orElse("");
     }
 
     /** Returns the number of nodes. */
@@ -293,12 +283,12 @@ public final class BalanceReport {
         return rows;
     }
 
-    private Sheet<Threshold.Verdict> thresholds() {
+    private Sheet<LoadLimit.Result> thresholds() {
         return new Sheet<>("thresholds", verdicts)
-                .raw("subject", Threshold.Verdict::subject)
-                .raw("value", Threshold.Verdict::value)
-                .raw("limit", Threshold.Verdict::limit)
-                .raw("passed", each -> verdict(each) == Verdict.PASS);
+                .raw("subject", LoadLimit.Result::subject)
+                .raw("value", LoadLimit.Result::value)
+                .raw("limit", each -> each.limit().limit())
+                .raw("passed", each -> each.verdict() == Verdict.PASS);
     }
 
     /** Checks that a report can be written to a directory, before the keys are read. */

@@ -63,7 +63,7 @@ record BalanceTables(BalanceAnalysis analysis) {
                         what, analysis.isKeyless ? "" : what, what.equals("bytes") ? BYTES : COUNT, load::on)
                 .text(analysis.isKeyless ? "share of " + what : "", node -> FRACTION.format(load.share(node)))
                 .column(what + "Load", what.substring(0, what.length() - 1) + " load", RATIO, load::relative));
-        return (loads.containsKey(Threshold.REPLICAS) ? sheet : sheet.raw(Threshold.REPLICAS, usage.keys()::on))
+        return (loads.containsKey(LoadLimit.REPLICAS) ? sheet : sheet.raw(LoadLimit.REPLICAS, usage.keys()::on))
                 .raw("share", usage.keys()::share);
     }
 
@@ -202,7 +202,7 @@ record BalanceTables(BalanceAnalysis analysis) {
 
     /** Returns the from/to table of changes or failures. */
     Sheet<Map.Entry<String, Transfer>> transfers(String name, String cause, List<WhatIf> whatIfs) {
-        return transfers(name, cause, whatIfs, WhatIf::movement, Threshold.KEYS)
+        return transfers(name, cause, whatIfs, WhatIf::movement, LoadLimit.KEYS)
                 .column(
                         "requests",
                         ofRequests("requests"),
@@ -211,7 +211,7 @@ record BalanceTables(BalanceAnalysis analysis) {
     }
 
     Sheet<Map.Entry<String, Transfer>> replicaMoves(List<WhatIf> changes) {
-        return transfers("replica-moves", "change", changes, WhatIf::replicas, Threshold.REPLICAS);
+        return transfers("replica-moves", "change", changes, WhatIf::replicas, LoadLimit.REPLICAS);
     }
 
     private static Sheet<Map.Entry<String, Transfer>> transfers(
@@ -237,15 +237,15 @@ record BalanceTables(BalanceAnalysis analysis) {
                         "requestsMaxOverMean",
                         ofRequests("requests max/mean"),
                         RATIO,
-                        entry -> entry.maxOverMean(Threshold.REQUESTS))
-                .column("keysMaxOverMean", "keys max/mean", RATIO, entry -> entry.maxOverMean(Threshold.KEYS))
+                        entry -> entry.maxOverMean(LoadLimit.REQUESTS))
+                .column("keysMaxOverMean", "keys max/mean", RATIO, entry -> entry.maxOverMean(LoadLimit.KEYS))
                 .column("movedOnAdd", "moved by +1 node", FRACTION, Ranking.Entry::onAdding)
                 .column("movedOnRemove", "moved by -1 node", FRACTION, Ranking.Entry::onRemoving)
                 .column(
                         "replicasMaxOverMean",
                         ofReplicas("replicas max/mean"),
                         RATIO,
-                        entry -> entry.maxOverMean(Threshold.REPLICAS))
+                        entry -> entry.maxOverMean(LoadLimit.REPLICAS))
                 .raw("needless", Ranking.Entry::needless)
                 .column("tableSize", "table", COUNT, Ranking.Entry::tableSize);
     }

@@ -34,7 +34,7 @@ record Findings(BalanceAnalysis analysis) {
                 + load.mostLoaded() + (assumed ? ", would get " : ", gets ")
                 + times(load.maxOverMean())
                 + " its fair share of " + name + "."
-                + load.aboutIdleNodes(name.equals(Threshold.REQUESTS) ? "No request maps to" : "No key maps to")
+                + load.aboutIdleNodes(name.equals(LoadLimit.REQUESTS) ? "No request maps to" : "No key maps to")
                 + (uncertain ? " The real load may differ: see the warning." : "");
     }
 
@@ -69,7 +69,7 @@ record Findings(BalanceAnalysis analysis) {
         String whole = analysis.ungrouped == null
                 ? ""
                 : "Hashing the whole keys gives "
-                        + times(Goals.value(analysis.ungrouped.result().loads(), Threshold.REQUESTS)) + ". ";
+                        + times(Goals.value(analysis.ungrouped.result().loads(), LoadLimit.REQUESTS)) + ". ";
         double floor = analysis.wholeSkew.floor();
         int hottest = keys.hottest(1)[0];
         return List.of(

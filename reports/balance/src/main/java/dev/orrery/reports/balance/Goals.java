@@ -20,14 +20,14 @@ final class Goals {
     /** Whether the user also limits moves, bytes or the hit rate, at which no advice aims. */
     final boolean hasOtherThresholds;
 
-    Goals(BalanceAnalysis analysis, List<Threshold> thresholds) {
+    Goals(BalanceAnalysis analysis, List<LoadLimit> thresholds) {
         this.analysis = analysis;
         thresholds.forEach(each -> each.loads(analysis).forEach(load -> asked.merge(load, each.highest(), Math::min)));
         hasOtherThresholds = asked.remove("bytes") != null
                 || thresholds.stream().anyMatch(each -> each.loads(analysis).isEmpty());
         all.put(analysis.demand(), DEFAULT);
         if (analysis.current.hasReplicas()) {
-            all.put(Threshold.REPLICAS, DEFAULT);
+            all.put(LoadLimit.REPLICAS, DEFAULT);
         }
         all.putAll(asked);
     }
@@ -54,8 +54,8 @@ final class Goals {
     double ideal(String load, Members nodes) {
         double ofKeys = analysis.current.isExact() ? 1 : analysis.idealKeys.high();
         return switch (load) {
-            case Threshold.REQUESTS -> analysis.skew.high();
-            case Threshold.REPLICAS ->
+            case LoadLimit.REQUESTS -> analysis.skew.high();
+            case LoadLimit.REPLICAS ->
                 ofKeys * analysis.current.replication().bestLoad(nodes).maxOverMean();
             default -> ofKeys;
         };
@@ -70,7 +70,7 @@ final class Goals {
     /** Returns whether the zones and weights of some nodes keep any algorithm from reaching the goal for replicas. */
     boolean isRuledOutBy(Members nodes) {
         return analysis.current.hasReplicas()
-                && analysis.current.replication().bestLoad(nodes).maxOverMean() > limit(Threshold.REPLICAS) + 1e-9;
+                && analysis.current.replication().bestLoad(nodes).maxOverMean() > limit(LoadLimit.REPLICAS) + 1e-9;
     }
 
     /** Returns the goal, or else what a good placement reaches. */
@@ -82,7 +82,7 @@ final class Goals {
     boolean isReachedBy(Assignment tried, String focus) {
         Map<String, Load> loads = tried.loads();
         return all.keySet().stream()
-                        .filter(load -> load.equals(focus) || !load.equals(Threshold.REQUESTS))
+                        .filter(load -> load.equals(focus) || !load.equals(LoadLimit.REQUESTS))
                         .allMatch(load -> value(loads, load) <= reachable(load))
                 && holds(tried, loads, this::reachable);
     }

@@ -45,7 +45,7 @@ record Ranking(List<Entry> entries, List<NamedAlgorithm> unsupported) {
             double excess) {
 
         double maxOverMean(String load) {
-            return loads.getOrDefault(load, Objects.requireNonNull(loads.get(Threshold.KEYS)))
+            return loads.getOrDefault(load, Objects.requireNonNull(loads.get(LoadLimit.KEYS)))
                     .maxOverMean();
         }
     }
@@ -128,9 +128,9 @@ record Ranking(List<Entry> entries, List<NamedAlgorithm> unsupported) {
         }
         Map<String, Load> loads = assignment.loads();
         double excess = assignment.usage().keys().maxOverMean();
-        if (loads.containsKey(Threshold.REPLICAS)) {
+        if (loads.containsKey(LoadLimit.REPLICAS)) {
             double best = assignment.replication().bestLoad(assignment.nodes()).maxOverMean();
-            excess = Math.max(excess, loads.get(Threshold.REPLICAS).maxOverMean() / best);
+            excess = Math.max(excess, loads.get(LoadLimit.REPLICAS).maxOverMean() / best);
         }
         Placement placement = assignment.placement();
         int tableSize = HashSpace.of(placement)

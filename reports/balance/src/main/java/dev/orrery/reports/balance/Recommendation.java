@@ -32,11 +32,10 @@ final class Recommendation {
     private final double target;
     private final double now;
     private final boolean hasCaveats;
-    private final List<Threshold.Verdict> missed;
+    private final List<LoadLimit.Result> missed;
     private final SettingSearch search;
 
-    private Recommendation(
-            BalanceAnalysis analysis, Goals goals, List<Threshold.Verdict> verdicts, boolean hasCaveats) {
+    private Recommendation(BalanceAnalysis analysis, Goals goals, List<LoadLimit.Result> verdicts, boolean hasCaveats) {
         this.missed = verdicts.stream().filter(verdict -> !verdict.passed()).toList();
         this.hasCaveats = hasCaveats;
         this.analysis = analysis;
@@ -48,7 +47,7 @@ final class Recommendation {
         search = new SettingSearch(analysis, goals, load);
     }
 
-    static String of(BalanceAnalysis analysis, Goals goals, List<Threshold.Verdict> verdicts, boolean hasCaveats) {
+    static String of(BalanceAnalysis analysis, Goals goals, List<LoadLimit.Result> verdicts, boolean hasCaveats) {
         return new Recommendation(analysis, goals, verdicts, hasCaveats).advice();
     }
 
@@ -99,11 +98,11 @@ final class Recommendation {
         if (whole != null
                 && !analysis.input.rules().boundsLoad()
                 && search.halvesExcess(whole.result())
-                && (load.equals(Threshold.REQUESTS)
+                && (load.equals(LoadLimit.REQUESTS)
                         ? now > analysis.wholeSkew.high()
                         : analysis.idealKeys.typical() > target)) {
             return Finding.GROUPED_KEYS;
-        } else if (!load.equals(Threshold.REQUESTS)) {
+        } else if (!load.equals(LoadLimit.REQUESTS)) {
             return goals.isLuck(load) ? Finding.FEW_KEYS : Finding.POOR_PLACEMENT;
         } else if (analysis.input.rules().boundsLoad()) {
             return Finding.ALREADY_BOUNDED;
@@ -313,7 +312,7 @@ final class Recommendation {
     }
 
     private String unevenPlacement() {
-        if (load.equals(Threshold.REPLICAS) && goals.isLuck(Threshold.KEYS)) {
+        if (load.equals(LoadLimit.REPLICAS) && goals.isLuck(LoadLimit.KEYS)) {
             return "Even out the weights and zones: the first nodes of the keys follow them, but the further replicas do not, so "
                     + analysis.load(load).mostLoaded() + " gets " + times(now) + " its fair share.";
         }

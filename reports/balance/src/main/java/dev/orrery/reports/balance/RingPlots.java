@@ -174,7 +174,7 @@ record RingPlots(BalanceAnalysis analysis) {
                     loads.put(present, analysis.loads);
                     List<Double> ends = List.of(loads.firstKey(), loads.lastKey());
                     List<Line> lines = new ArrayList<>();
-                    for (String name : Stream.of(Threshold.KEYS, analysis.movedItems())
+                    for (String name : Stream.of(LoadLimit.KEYS, analysis.movedItems())
                             .distinct()
                             .toList()) {
                         lines.add(Line.of(
@@ -187,7 +187,7 @@ record RingPlots(BalanceAnalysis analysis) {
                     Point now = new Point(
                             present, excess(analysis.load(analysis.movedItems()).maxOverMean()));
                     lines.add(new Line("now: " + Format.number(Math.rint(present)), Stroke.MARKS, List.of(now)));
-                    double limit = goals.strictest().map(Map.Entry::getValue).orElse(goals.limit(Threshold.KEYS));
+                    double limit = goals.strictest().map(Map.Entry::getValue).orElse(goals.limit(LoadLimit.KEYS));
                     lines.add(Line.of(
                             (goals.strictest().isPresent() ? "threshold " : "target ") + Format.times(limit) + " ("
                                     + Format.number(excess(limit)) + "%)",

@@ -130,7 +130,7 @@ final class SweepProperties {
         int exitCode = summary.verdict() == Verdict.PASS ? 0 : summary.verdict() == Verdict.FAIL ? 1 : 3;
         assertTrue(allowed(SEEDS / 2).contains(exitCode), "stopped sweep exits with " + exitCode);
         Path out = space.directory.resolve("resumed");
-        assertDoesNotThrow(() -> SweepFolder.of(out, stopped.plan()).keep(summary, List.of()));
+        assertDoesNotThrow(() -> SweepFolder.of(out, stopped.plan()).keep(summary, List.of(), false));
         assertIsWhole(space.orreryIn(out, "sweep", space.file, "--seeds", SEEDS, "--resume"));
     }
 

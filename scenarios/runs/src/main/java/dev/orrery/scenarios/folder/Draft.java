@@ -2,6 +2,7 @@ package dev.orrery.scenarios.folder;
 
 import dev.orrery.scenarios.invocation.Invocation;
 import java.io.BufferedWriter;
+import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.OutputStreamWriter;
@@ -269,6 +270,17 @@ public final class Draft implements AutoCloseable {
                 .map(directory::resolve)
                 .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                 .toList();
+    }
+
+    /** Returns whether the manifest of a directory records a file below it, with the content that the file has now. */
+    public static boolean hasWritten(Path directory, Path file) throws IOException {
+        String name = directory.relativize(file).toString().replace(File.separatorChar, '/');
+        TURN.lock();
+        try {
+            return Manifest.records(directory, name);
+        } finally {
+            TURN.unlock();
+        }
     }
 
     private static Path shown(Path directory) {

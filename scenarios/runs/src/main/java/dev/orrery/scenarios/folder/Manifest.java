@@ -57,14 +57,23 @@ final class Manifest implements AutoCloseable {
         try {
             lock(channel);
             Manifest manifest = new Manifest(channel);
-            new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .forEach(manifest::parse);
+            manifest.parse(Channels.newInputStream(channel).readAllBytes());
             return manifest;
         } catch (IOException failed) {
             channel.close();
             throw failed;
         }
+    }
+
+    /** Returns whether a directory's manifest lists a file with its current content. This needs no right to write. */
+    static boolean records(Path directory, String name) throws IOException {
+        Manifest manifest = new Manifest(null);
+        if (Files.isRegularFile(directory.resolve(NAME))) {
+            manifest.parse(Files.readAllBytes(directory.resolve(NAME)));
+        }
+        manifest.lines.removeIf(line -> !line.name().equals(name));
+        String checksum = manifest.lines.isEmpty() ? "" : checksum(directory.resolve(name));
+        return manifest.lines.stream().anyMatch(line -> line.checksum().equals(checksum));
     }
 
     private static void lock(FileChannel channel) {
@@ -75,7 +84,11 @@ final class Manifest implements AutoCloseable {
         }
     }
 
-    private void parse(String line) {
+    private void parse(byte[] content) {
+        new String(content, StandardCharsets.UTF_8).lines().forEach(this::parseLine);
+    }
+
+    private void parseLine(String line) {
         String[] fields = line.split("\t", -1);
         // A directory may come from someone else, so a name must not lead out of it.
         if (fields.length >= 3 && fields[2].matches("(\\w[\\w.-]*/)*[^/\\\\\\x00]+")) {

@@ -38,16 +38,10 @@ public record CheckedHistory(
         results = List.copyOf(results);
     }
 
-    /**
-     * Returns the verdict of all checks together: fail if one of them failed, otherwise inconclusive if one of them is.
-     */
+    /** Returns the verdict of all checks together. It is no pass unless some check examined something. */
     public Verdict verdict() {
-        List<Verdict> verdicts = results.stream().map(CheckVerdict::verdict).toList();
-        return verdicts.contains(Verdict.FAIL)
-                ? Verdict.FAIL
-                : verdicts.contains(Verdict.INCONCLUSIVE) || results.stream().noneMatch(CheckVerdict::isPassed)
-                        ? Verdict.INCONCLUSIVE
-                        : Verdict.PASS;
+        return Verdict.worst(results.stream().map(CheckVerdict::verdict))
+                .inDoubtIf(results.stream().noneMatch(CheckVerdict::isPassed));
     }
 
     /**

@@ -69,7 +69,7 @@ public record TimedHistory(HistoryFormat format, History history, String timesta
                     "if its times were nanoseconds, most operations would take less than 1us. " + GIVE_UNIT);
         }
         // Jepsen counts from the start of the test, but other recorders count from the boot of the machine.
-        long origin = start(history) > history.lastAt() / 2 ? start(history) : 0;
+        long origin = history.measurement() == null && start(history) > history.lastAt() / 2 ? start(history) : 0;
         return new TimedHistory(
                 file.format(),
                 origin == 0 ? history : history.withTimes(time -> Math.max(0, time - origin)),

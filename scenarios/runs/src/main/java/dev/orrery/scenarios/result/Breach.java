@@ -34,6 +34,11 @@ public record Breach(boolean isCheck, String name, String title, String detail) 
 
     /** Returns the title that a threshold has if it is missed. */
     public static String title(RunResult.Threshold threshold) {
-        return threshold.name() + " " + threshold.limit() + " missed";
+        return title(threshold.name(), threshold.limit());
+    }
+
+    /** Returns that title for a metric's label and its limit. */
+    public static String title(String metric, String limit) {
+        return metric + " " + limit + " missed";
     }
 }

@@ -10,7 +10,7 @@ import java.util.Map;
  *
  * @param operation the operation whose latency the periods show: {@value LatencyFigures#ALL}, or the acquisition of a lock
  * @param periods the time without a fault, and then the stretches and the faults without effect, by start time; empty if the run has no requests
- * @param atLeastFrom by operation, the shortest latency in nanoseconds that a timeout or the end of the run cut short
+ * @param atLeastFrom by operation, the latency in nanoseconds from which its statistics are lower bounds
  * @param openOutages the lengths in nanoseconds of the outages whose start or end no client saw
  * @param slowFrom the latency in nanoseconds from which a request is slow
  * @param facts what the system and its nodes recorded, by start time; empty in a sweep

@@ -43,6 +43,7 @@ final class LockRegressionTest {
                 faults:
                   - {clock-jump: {target: c2, by: -3s}, at: 1s}
                   - {partition: {between: [c1, servers]}, at: 5500ms, for: 7s}
+                checks: [mutual-exclusion]
                 thresholds: {missed-periods: "<= 0"}
                 """);
     }

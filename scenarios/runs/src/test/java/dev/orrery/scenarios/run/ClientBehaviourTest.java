@@ -83,9 +83,9 @@ final class ClientBehaviourTest {
                 faults: [{pause: all, at: 1s}]
                 """);
 
-        // Five clients start with ten retries each, and earn a tenth of the requests after the first 500.
+        // Five clients start with ten retries each, and earn a tenth of the requests after the warm-up.
         assertEquals(
-                5 * 10 + (result.operations().all() - 500) / 10.0,
+                5 * 10 + result.attempts().operations() / 10.0,
                 (double) result.attempts().retries(),
                 20);
     }

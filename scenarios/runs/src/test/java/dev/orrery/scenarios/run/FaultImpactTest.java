@@ -184,7 +184,7 @@ final class FaultImpactTest {
     }
 
     @Test
-    void thinkingClientsMeetAPercentageOnlyWithoutAnOutage() throws IOException {
+    void thinkingClientsMeetAPercentageIfTheRequestsThatTheyOmittedCannotBreakIt() throws IOException {
         String closed =
                 "system: raft-kv\nworkload: {name: register, clients: 1, think: 100ms}\nthresholds: {answered: '> 50%'}\n";
         assertEquals(Verdict.PASS, run(closed).outcome().verdict());
@@ -192,11 +192,11 @@ final class FaultImpactTest {
         assertEquals(
                 Verdict.PASS,
                 run(later + "faults: [{pause: all, at: 1s, for: 1s}]").outcome().verdict());
+        String paused = closed + "faults: [{pause: all, at: 2s, for: 2s}]";
+        assertEquals(Verdict.PASS, run(paused).outcome().verdict());
         assertEquals(
                 Verdict.INCONCLUSIVE,
-                run(closed + "faults: [{pause: all, at: 2s, for: 2s}]")
-                        .outcome()
-                        .verdict());
+                run(paused.replace("50%", "90%")).outcome().verdict());
     }
 
     @Test

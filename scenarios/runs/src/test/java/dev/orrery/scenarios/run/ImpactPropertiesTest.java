@@ -146,7 +146,16 @@ final class ImpactPropertiesTest {
         FinishedRun without = run(seed, "");
         FinishedRun with = run(seed, "{pause: all, at: 8s, for: 1s}");
         assertEquals(waitsUntil(later, without), waitsUntil(later, with));
-        assertEquals(failuresUntil(later, without), failuresUntil(later, with));
+        // The row after a fault ends with its last slow request, which can be later without the pause.
+        Map<Long, RequestCounts> ended = failuresUntil(later, without);
+        Map<Long, RequestCounts> endedWithPause = failuresUntil(later, with);
+        endedWithPause
+                .keySet()
+                .removeIf(from -> without.result().impact().periods().stream()
+                        .anyMatch(period -> period.from() == from
+                                && period.harm() != null
+                                && period.harm().end() >= later));
+        assertEquals(ended, endedWithPause);
     }
 
     private static List<List<Wait>> waitsUntil(long time, FinishedRun run) {

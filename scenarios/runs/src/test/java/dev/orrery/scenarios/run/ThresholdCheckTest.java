@@ -93,10 +93,10 @@ final class ThresholdCheckTest {
         List<Threshold> unanswered = thresholds("""
                   - kill: {target: {mode: all}}
                     at: 3500ms
-                thresholds: {op-latency.p99: {limit: "< 400ms", from: 4s}, op-latency.p01: {limit: "> 1ms", from: 4500ms}}
+                thresholds: {op-latency.p99: {limit: "< 400ms", from: 4s}, op-latency.p01: {limit: "< 1m", from: 4500ms}}
                 """);
         assertEquals(Verdict.FAIL, unanswered.get(0).verdict(), unanswered::toString);
-        assertEquals(Verdict.INCONCLUSIVE, unanswered.get(1).verdict(), unanswered::toString);
+        assertEquals(Verdict.FAIL, unanswered.get(1).verdict(), unanswered::toString);
     }
 
     @Test

@@ -1,8 +1,11 @@
 package dev.orrery.scenarios.cli.options;
 
+import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.keys.ThresholdOption;
 import dev.orrery.scenarios.source.ScenarioArgument;
 import dev.orrery.scenarios.source.ScenarioText;
 import java.util.ArrayList;
@@ -43,6 +46,8 @@ public final class VariantOptions {
             description = "Run the scenario on another system, or on several, separated by commas.")
     private List<String> systems = List.of();
 
+    private List<String> thresholds = List.of();
+
     /** Parses a single variant. If the overrides are valid only as lists of values, the error gives the command that compares them. */
     public static ScenarioArgument single(String word, ScenarioText text, Overrides values) {
         VariantOptions options = new VariantOptions();
@@ -55,7 +60,7 @@ public final class VariantOptions {
         Predicate<Overrides> isValid = each -> text.reading(each).scenario() != null;
         if (!options.isEmpty()
                 && !isValid.test(values)
-                && options.combinations().stream().allMatch(isValid)) {
+                && options.combinations(text).stream().allMatch(isValid)) {
             String[] words = Stream.concat(Stream.of("compare", word), options.words().stream())
                     .toArray(String[]::new);
             throw new UsageException("--set takes one value here. To compare several values, run"
@@ -64,6 +69,31 @@ public final class VariantOptions {
                             : ":\n  " + Reproduction.typed(words)));
         }
         return text.parse(null, values);
+    }
+
+    /** Sets the limits, as the command line writes them, that all variants get in addition to their own. */
+    public void limit(List<String> options) {
+        thresholds = options;
+    }
+
+    /** Returns the values for all variants of a scenario. */
+    private Overrides common(ScenarioText text) {
+        Overrides common = OverrideOption.values(base);
+        if (thresholds.isEmpty()) {
+            return common;
+        }
+        Scenario scenario = text.reading(common).scenario();
+        return common.and(OverrideOption.values(limits(scenario == null ? List.of() : scenario.thresholds())));
+    }
+
+    private List<String> limits(List<Threshold> own) {
+        try {
+            return ThresholdOption.asYaml(thresholds, own).entrySet().stream()
+                    .map(limit -> "thresholds." + limit.getKey() + "=" + limit.getValue())
+                    .toList();
+        } catch (IllegalArgumentException invalid) {
+            throw new UsageException(invalid);
+        }
     }
 
     /** Returns whether there is only one variant of a scenario. */
@@ -78,6 +108,7 @@ public final class VariantOptions {
             words.addAll(List.of(ScenarioArgument.SYSTEM, String.join(",", systems)));
         }
         base.forEach(argument -> words.addAll(List.of(BASE, argument)));
+        thresholds.forEach(limit -> words.addAll(List.of("--threshold", limit)));
         arguments.forEach(argument -> words.addAll(List.of(Overrides.OPTION, argument)));
         return words;
     }
@@ -89,7 +120,7 @@ public final class VariantOptions {
             parts.add(variant.subject().scenario().system().provider().name());
         }
         List<String> values = variant.subject().overrides().shown();
-        parts.addAll(values.subList(base.size(), values.size()));
+        parts.addAll(values.subList(base.size() + limits(List.of()).size(), values.size()));
         return String.join(", ", parts);
     }
 
@@ -111,7 +142,7 @@ public final class VariantOptions {
     public List<ScenarioArgument> variants(ScenarioText text) {
         List<ScenarioArgument> variants = new ArrayList<>();
         for (String system : systems()) {
-            for (Overrides overrides : combinations()) {
+            for (Overrides overrides : combinations(text)) {
                 variants.add(text.parse(system, overrides));
             }
         }
@@ -119,8 +150,8 @@ public final class VariantOptions {
     }
 
     /** Returns all combinations of values, after one without any. Each begins with the values for all variants. */
-    private List<Overrides> combinations() {
-        Overrides common = OverrideOption.values(base);
+    private List<Overrides> combinations(ScenarioText text) {
+        Overrides common = common(text);
         List<Overrides> combinations = List.of(common);
         for (String argument : arguments) {
             int equals = argument.indexOf('=') + 1;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.cli.output;
 
 import dev.orrery.reports.balance.BalanceReport;
+import dev.orrery.reports.balance.LoadLimit;
 import dev.orrery.reports.balance.SimulationReport;
-import dev.orrery.reports.balance.Threshold;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextLayout;
@@ -35,9 +35,9 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         if (!output.quiet() && simulation == null) {
             lines.addAll(TextLayout.field("advice", report.recommendation(), Math.min(110, Terminal.columns())));
         }
-        List<Threshold.Verdict> verdicts = report.verdicts();
-        for (Threshold.Verdict verdict : verdicts) {
-            lines.add(TextLayout.INDENT + symbols.of(report.verdict(verdict)) + " " + verdict.text());
+        List<LoadLimit.Result> verdicts = report.verdicts();
+        for (LoadLimit.Result verdict : verdicts) {
+            lines.add(TextLayout.INDENT + symbols.of(verdict.verdict()) + " " + verdict.text());
         }
         if (report.verdict() == Verdict.INCONCLUSIVE) {
             lines.add(symbols.uncertain("INCONCLUSIVE") + "  " + report.uncertainty());

@@ -4,7 +4,6 @@ import dev.orrery.reports.latency.LogReport;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.sim.time.Durations;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -37,8 +36,8 @@ public final class LogSummary {
             output.print(List.of(""));
         }
         for (RunResult.Threshold threshold : report.thresholds()) {
-            output.print(List.of(TextLayout.INDENT + output.symbols().of(threshold.verdict()) + " " + threshold.name()
-                    + " " + threshold.limit() + ": " + Durations.brief(threshold.value(), threshold.limit())));
+            output.print(List.of(
+                    TextLayout.INDENT + output.symbols().of(threshold.verdict()) + " " + LogReport.line(threshold)));
         }
         output.printPath("report", page);
     }

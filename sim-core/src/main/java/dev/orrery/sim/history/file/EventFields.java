@@ -32,6 +32,7 @@ final class EventFields {
             "final?",
             "answer",
             "workload",
+            MeasurementField.NAME,
             "options",
             "checks",
             "debug");

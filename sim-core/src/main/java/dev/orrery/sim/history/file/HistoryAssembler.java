@@ -3,6 +3,7 @@ package dev.orrery.sim.history.file;
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Provenance;
 import java.math.BigDecimal;
@@ -135,6 +136,8 @@ public final class HistoryAssembler {
         history.setOrigin(recorded.origin());
         if (!events.isEmpty()) {
             history.setProvenance(provenanceOf(events.get(0)));
+            Measurement measured = MeasurementField.read(events.get(0).get(MeasurementField.NAME));
+            history.setMeasurement(() -> measured);
         }
         RecordedEvent none = new RecordedEvent(0);
         for (int i = 0; i < events.size(); i++) {
@@ -369,7 +372,7 @@ public final class HistoryAssembler {
 
     private static String error(RecordedEvent event) {
         Object error = event.get("error");
-        return error == null ? "no reason is given" : EdnWriter.plainText(error);
+        return error == null ? History.NO_REASON : EdnWriter.plainText(error);
     }
 
     private String requiredWord(RecordedEvent event, String name) throws UnreadableHistoryException {

@@ -2,6 +2,7 @@ package dev.orrery.sim.history.file;
 
 import dev.orrery.sim.history.CompareAndSet;
 import dev.orrery.sim.history.History;
+import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Operation.Outcome;
 import dev.orrery.sim.history.Provenance;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param error the reason for a failure or an unknown outcome; null for other events
  * @param place in a completion, the place at which the operation took effect, if the system reported it; otherwise null
  * @param more additional fields by name, which Jepsen's tools ignore: {@code final?} for a final read, {@code zone} in an invocation by a client in a zone, {@code answer} if the value
- *     repeats the input and so lacks the answer, and the {@link Provenance} of the history in its first event
+ *     repeats the input and so lacks the answer, and the {@link Provenance} and the {@link Measurement} of the history in its first event
  */
 public record JepsenEvent(
         int index,
@@ -183,6 +184,10 @@ public record JepsenEvent(
                     more.put(OPTIONS, run.options());
                 }
                 more.put(CHECKS, run.checks());
+                Measurement measured = history.measurement();
+                if (measured != null) {
+                    more.put(MeasurementField.NAME, MeasurementField.of(measured));
+                }
             }
             return more;
         }

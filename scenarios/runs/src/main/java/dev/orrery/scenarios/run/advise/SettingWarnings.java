@@ -3,8 +3,8 @@ package dev.orrery.scenarios.run.advise;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
-import dev.orrery.scenarios.run.judge.Inputs;
 import dev.orrery.scenarios.run.judge.JudgedRun;
+import dev.orrery.scenarios.run.measure.GuessedTime;
 import dev.orrery.scenarios.run.measure.MeasuredRequests;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.NetworkFault.Partition;
@@ -64,7 +64,7 @@ final class SettingWarnings {
         }
         // Without a threshold, no verdict says that the printed times rest on a guess.
         if (judged.thresholds().isEmpty() && !judged.hasViolation()) {
-            Inputs.guessedTime(played)
+            GuessedTime.in(played)
                     .ifPresent(guess -> warnings.add(
                             FaultWarning.ofSetting(guess.key(), "the times depend on " + guess.timeAndFix())));
         }

@@ -3,12 +3,10 @@ package dev.orrery.scenarios.run.judge;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
-import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.fault.Fault;
 import dev.orrery.sim.fault.MembershipFault;
 import dev.orrery.sim.fault.NetworkFault;
 import dev.orrery.sim.fault.PlannedFault;
-import dev.orrery.sim.fault.ProcessFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.workload.Load;
@@ -17,13 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The inputs that a run could not honour, which prevent any pass, and the times that it had to guess, which prevent a threshold's pass. */
+/** The inputs that a run could not honour, which prevent any pass. */
 public final class Inputs {
-    private static final String DISTANCES = "network.distances";
-
-    /** A time that the scenario lacks, with the key that would supply it. */
-    public record Guess(String key, String timeAndFix) {}
-
     private Inputs() {}
 
     /** Returns the verdict of {@link StandingCheck#INPUTS_HONOURED}; empty if the run honoured all inputs. */
@@ -85,32 +78,5 @@ public final class Inputs {
                 || target.mode() == Target.Mode.ONE
                 || (target.mode() == Target.Mode.FIXED && target.value() == 1);
         return candidates > 1 && !picksOne;
-    }
-
-    /** Returns the first time that the scenario lacks; empty if the run guessed none. */
-    public static Optional<Guess> guessedTime(PlayedRun played) {
-        return guessedTime(played.scenario())
-                .or(
-                        () -> played.system().participatingServices().stream()
-                                .filter(node ->
-                                        !played.scenario().network().distances().isEmpty())
-                                .findFirst()
-                                .map(
-                                        node -> new Guess(
-                                                DISTANCES,
-                                                "the distances to " + node
-                                                        + ", which is in no zone: remove 'network.distances', or use a 'profile' with one zone")));
-    }
-
-    /** Returns the first time that every run of a scenario has to guess; empty if there is none. */
-    public static Optional<Guess> guessedTime(Scenario scenario) {
-        if (scenario.cpu().isEmpty()
-                && scenario.faults().faults().stream()
-                        .anyMatch(planned ->
-                                planned.fault().action() instanceof ProcessFault.Slow slow && slow.cost() == 0)) {
-            return Optional.of(
-                    new Guess("cpu", "the speed of the slow node: set 'cpu.service-time', or the fault's 'cost'"));
-        }
-        return Optional.empty();
     }
 }

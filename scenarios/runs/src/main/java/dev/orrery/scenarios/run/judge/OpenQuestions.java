@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run.judge;
 
-import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.Verdict;
@@ -13,6 +12,7 @@ import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.HistoryCheck;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Heal;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,7 +43,7 @@ public final class OpenQuestions {
         boolean isOpen = unfinished.stream()
                         .anyMatch(limit ->
                                 ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
-                || (hasWorked && (followsFault(run) || hasOpenCheck(run)));
+                || (hasWorked && hasOpenCheck(run));
         return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
     }
 
@@ -67,14 +67,13 @@ public final class OpenQuestions {
                 || new FinalState(run).mayChangeSince(change);
     }
 
-    /** Returns whether the system has yet to recover, although it has missed no deadline. */
+    /** Returns whether the system has yet to recover or to show that it works, although it has missed no deadline. */
     private static boolean hasOpenCheck(MeasuredRun run) {
         Verdicts verdicts = new Verdicts(run.played(), Progress.NONE);
-        List<Verdict> outcomes = checksWithDeadlines(run).stream()
-                .map(check -> verdicts.of(check.name(), check).verdict())
-                .toList();
-        return !outcomes.contains(Verdict.FAIL)
-                && (outcomes.contains(Verdict.INCONCLUSIVE) || new FinalState(run).isOpen());
+        Verdict worst = Verdict.worst(checksWithDeadlines(run).stream()
+                .map(check -> verdicts.of(check.name(), check).verdict()));
+        return worst == Verdict.INCONCLUSIVE
+                || (worst == Verdict.PASS && (followsFault(run) || new FinalState(run).isOpen()));
     }
 
     /** Returns whether the last requests of all clients or of a zone failed, but too recently to show whether an outage has started. */

@@ -15,7 +15,6 @@ import dev.orrery.sim.check.Fact;
 import dev.orrery.sim.check.RecordedFacts;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.node.Roles;
-import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Outages.Outage;
 import dev.orrery.sim.request.Request;
@@ -65,6 +64,7 @@ public final class FaultImpact {
 
     private final long slowFrom;
     private @Nullable Boolean hasCaches;
+    private @Nullable List<Row> knownRows;
 
     private final Set<Long> openOutages = new TreeSet<>();
 
@@ -85,7 +85,7 @@ public final class FaultImpact {
         }
     }
 
-    public FaultImpact(PlayedRun played, MeasuredRequests metrics) {
+    FaultImpact(PlayedRun played, MeasuredRequests metrics) {
         this.played = played;
         labels = new FaultLabels(played);
 
@@ -138,10 +138,17 @@ public final class FaultImpact {
         return new ImpactTable(
                 operation,
                 periods,
-                metrics.atLeastFrom(),
+                isDetailed ? metrics.atLeastFrom() : atLeastFromOfMain(),
                 List.copyOf(openOutages),
                 slowFrom,
                 isDetailed ? facts(periods) : List.of());
+    }
+
+    private Map<String, Long> atLeastFromOfMain() {
+        return metrics.latencies(f)
+                .atLeastFrom()
+                .map(nanos -> Map.of(operation, nanos))
+                .orElse(Map.of());
     }
 
     /** Restricts some requests and their outages to those that count in the rows with faults, or in the row without. */
@@ -161,6 +168,13 @@ public final class FaultImpact {
 
     /** Returns the time without a fault, and then the stretches. The former includes each harmless stretch that follows a fault's end. */
     private List<Row> rows() {
+        if (knownRows == null) {
+            knownRows = findRows();
+        }
+        return knownRows;
+    }
+
+    private List<Row> findRows() {
         List<List<Request>> divided =
                 stretches.divide(metrics.ledger().withoutLater().all());
         List<Row> rows = new ArrayList<>();
@@ -434,13 +448,13 @@ public final class FaultImpact {
         return one.nanos() >= other.nanos() ? one : other;
     }
 
+    /** Returns the p99 in the form that a result stores, which has no range. */
     private @Nullable Measured p99(RequestLedger ledger) {
-        List<Request> timed = MetricValues.timed(ledger, f);
-        if (timed.isEmpty() || ledger.counts().due() == 0) {
-            return null;
-        }
-        long p99 = LatencyDistribution.of(timed).quantile(0.99);
-        return new Measured(p99, metrics.atLeastFrom(ledger, timed).orElse(Long.MAX_VALUE) <= p99);
+        return metrics.latencies(MetricValues.timed(ledger, f))
+                .percentile(0.99)
+                .filter(_ -> ledger.counts().due() > 0)
+                .map(p99 -> new Measured(p99.nanos(), p99.atLeast()))
+                .orElse(null);
     }
 
     /** Returns the requests by zone if the zones fared differently, or else by operation if the operations did. */

@@ -90,7 +90,7 @@ public record ReportFigures(
         }
         RequestLedger successful = requests.successful();
         List<LatencyFigures> latency = LatencyFigures.of(successful);
-        ImpactTable impact = new FaultImpact(played, requests).detailedTable();
+        ImpactTable impact = run.metrics().impact().detailedTable();
         NoticeableOutages outages = new NoticeableOutages(requests, played);
         return new ReportFigures(
                 latency,

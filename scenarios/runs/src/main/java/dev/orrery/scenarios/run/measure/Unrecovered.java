@@ -41,7 +41,7 @@ public record Unrecovered(List<String> scopes, long from, long to) {
                 : requests.withoutLostRaces().stream()
                         .map(request -> request.by(played.faults().principal(request.client())))
                         .toList();
-        List<ScopedOutage> named = named(played, byClient);
+        List<ScopedOutage> named = ScopedOutage.mayLast(byClient, bound(played)) ? named(played, byClient) : List.of();
         return named.isEmpty()
                 ? rareKeys(played, requests.ledger().with(byClient))
                 : new Unrecovered(

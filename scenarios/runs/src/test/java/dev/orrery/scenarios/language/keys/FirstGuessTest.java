@@ -172,7 +172,7 @@ final class FirstGuessTest {
                 system: {name: dynamo-kv}
                 workload: {name: mv-register}
                 checks: [«no-data-loss|no-lost-writes»]
-                thresholds: {«p99|op-latency.p99»: "< 500ms", «errors|error-rate»: "< 1%", «success-rate|answered»: "> 99%"}
+                thresholds: {p99: "< 500ms", «errors|error-rate»: "< 1%", «success-rate|answered»: "> 99%"}
                 """,
                 """
                 name: ring

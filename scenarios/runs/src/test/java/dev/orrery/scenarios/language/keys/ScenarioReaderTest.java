@@ -484,8 +484,8 @@ final class ScenarioReaderTest {
                 List.of("S047 '5' has no unit: add one of ns us ms s m h, such as 5ms or 5s"),
                 codes(problems(MINIMAL + "thresholds: {unavailable: '< 5'}")));
         assertEquals(
-                List.of("S047 unknown metric 'op-latency.p9' (op-latency.p90)"),
-                codes(problems(MINIMAL + "thresholds: {op-latency.p9: '< 5s'}")));
+                List.of("S047 unknown metric 'op-latency.maen' (op-latency.mean)"),
+                codes(problems(MINIMAL + "thresholds: {op-latency.maen: '< 5s'}")));
     }
 
     @Test

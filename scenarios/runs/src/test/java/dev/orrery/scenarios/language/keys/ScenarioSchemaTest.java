@@ -92,7 +92,7 @@ final class ScenarioSchemaTest {
             MINIMAL + "heal: {core: random-quorum}\n",
             MINIMAL + "heal: {at: 50s, core: quorum}\n",
             MINIMAL + "checks: []\n",
-            MINIMAL + "thresholds: {op-latency.p9: \"< 1s\"}\n",
+            MINIMAL + "thresholds: {op-latency.p: \"< 1s\"}\n",
             MINIMAL + "thresholds: {unavailable: 1s}\n",
             MINIMAL + "thresholds: {failed: \"< 5\"}\n");
 

@@ -1,0 +1,137 @@
+package dev.orrery.reports.latency;
+
+import dev.orrery.reports.text.Format;
+import dev.orrery.scenarios.Metric;
+import dev.orrery.scenarios.MetricKind;
+import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.run.measure.UnsentRequests;
+import dev.orrery.sim.history.Measurement;
+import dev.orrery.sim.request.LatencyDistribution;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The latencies of a log that thresholds limit. Their ranges cover the requests whose durations the log lacks or cuts short. */
+final class LimitedLatencies {
+    private static final String TIMED_OUT = "requests may have timed out";
+
+    /** A mean has no worst case. If at most one in this many requests has no duration, they count like the slowest request. */
+    private static final int REQUESTS_PER_GAP = 1000;
+
+    private final List<Metric> metrics;
+    private final Map<Metric, Measured> values = new LinkedHashMap<>();
+
+    /**
+     * A number of requests without a duration.
+     *
+     * @param mayBeFaster whether they can also lower a statistic
+     * @param isBounded whether they are at most as slow as the slowest request
+     */
+    private record Gap(long requests, boolean mayBeFaster, boolean isBounded, String reason) {}
+
+    LimitedLatencies(List<Metric> metrics) {
+        this.metrics =
+                metrics.stream().filter(metric -> metric.kind().isLatency()).toList();
+    }
+
+    /** Returns a metric's value; null if no request has a latency. */
+    @Nullable
+    Measured of(Metric metric) {
+        return values.get(metric);
+    }
+
+    /** Measures the metrics of an endpoint, or of {@link Threshold#ALL_OPERATIONS}. */
+    void measure(String endpoint, RequestGroup group, LatencyDistribution seen, RequestTable table) {
+        List<Metric> own = metrics.stream()
+                .filter(metric -> table.limitedEndpoint(metric).equals(endpoint))
+                .toList();
+        if (own.isEmpty() || seen.count() == 0) {
+            return;
+        }
+        List<Gap> gaps = gaps(group, table);
+        own.forEach(metric -> values.put(
+                metric, widened(Measured.exactly(metric.statistic(seen).orElseThrow()), metric, seen, gaps)));
+        if (group.isLowerBound(LatencyFigures::max)) {
+            int number = table.endpoints.getOrDefault(endpoint, -1);
+            IntUnaryOperator groupOf = endpoint.equals(Threshold.ALL_OPERATIONS)
+                    ? _ -> 0
+                    : request -> table.endpoint(request) == number ? 0 : -1;
+            new Grouping(table, request -> table.timedOut(request) ? Long.MAX_VALUE : table.duration(request))
+                    .by(
+                            List.of(endpoint),
+                            groupOf,
+                            (_, endless) -> own.forEach(metric -> values.computeIfPresent(
+                                    metric,
+                                    (_, value) -> widened(ifEndless(value, metric, endless), metric, endless, gaps))));
+        }
+    }
+
+    private static Measured ifEndless(Measured value, Metric metric, LatencyDistribution endless) {
+        // One endless request decides a mean.
+        return value.orUpTo(
+                metric.kind() == MetricKind.MEAN
+                        ? Measured.UNBOUNDED
+                        : metric.statistic(endless).orElseThrow(),
+                TIMED_OUT);
+    }
+
+    private static List<Gap> gaps(RequestGroup group, RequestTable table) {
+        long unreadable =
+                table.sources.stream().mapToLong(LogSource::unreadable).sum();
+        long untimed = group.requests() - group.timed();
+        long dropped = table.sources.stream().mapToLong(LogSource::dropped).sum();
+        List<Gap> gaps = new ArrayList<>(List.of(
+                new Gap(unreadable, true, false, LogSource.unreadable(unreadable)),
+                new Gap(untimed, true, false, "the log has no duration for " + Format.count(untimed, "request")),
+                new Gap(dropped, false, false, "the load test dropped " + Format.count(dropped, "iteration"))));
+        Measurement.Requests run = table.measuredRequests;
+        if (run != null) {
+            gaps.add(new Gap(run.withUnsent().due() - run.counts().due(), false, true, UnsentRequests.REASON));
+            gaps.add(new Gap(
+                    run.unlisted(), true, false, "the history lacks " + Format.count(run.unlisted(), "request")));
+        }
+        gaps.removeIf(gap -> gap.requests() == 0);
+        return gaps;
+    }
+
+    /** Widens a range by each gap in turn, together with the gaps before it. */
+    private static Measured widened(Measured value, Metric metric, LatencyDistribution latencies, List<Gap> gaps) {
+        Measured range = value;
+        long faster = 0;
+        long bounded = 0;
+        long endless = 0;
+        for (Gap gap : gaps) {
+            faster += gap.mayBeFaster() ? gap.requests() : 0;
+            bounded += gap.isBounded() ? gap.requests() : 0;
+            endless += gap.isBounded() ? 0 : gap.requests();
+            range = range.including(BigDecimal.valueOf(lowest(metric, latencies, faster)), gap.reason())
+                    .including(BigDecimal.valueOf(highest(metric, latencies, bounded, endless)), gap.reason());
+        }
+        return range;
+    }
+
+    private static long lowest(Metric metric, LatencyDistribution latencies, long faster) {
+        return metric.kind() == MetricKind.MEAN
+                ? latencies.mean() - Math.round(latencies.mean() * (faster / (double) (latencies.count() + faster)))
+                : latencies.quantile(metric.quantile().doubleValue(), faster, 0);
+    }
+
+    private static long highest(Metric metric, LatencyDistribution latencies, long bounded, long endless) {
+        if (metric.kind() == MetricKind.MEAN) {
+            double fraction = (bounded + endless) / (double) (latencies.count() + bounded + endless);
+            return endless > latencies.count() / REQUESTS_PER_GAP
+                    ? Long.MAX_VALUE
+                    : latencies.mean() + (long) (fraction * (latencies.max() - latencies.mean()));
+        }
+        double fraction = metric.quantile().doubleValue();
+        boolean isEndless = latencies.quantile(fraction, bounded, endless) == Long.MAX_VALUE;
+        return Math.min(
+                latencies.quantile(fraction, 0, bounded + endless), isEndless ? Long.MAX_VALUE : latencies.max());
+    }
+}

@@ -1,0 +1,65 @@
+package dev.orrery.sim.request;
+
+import dev.orrery.sim.collection.Bisection;
+import java.math.BigInteger;
+import java.util.Arrays;
+import java.util.List;
+
+/** Latencies in nanoseconds, in ascending order. An entry can stand for several requests. */
+final class SortedLatencies {
+    private final long[] sorted;
+
+    /** For each position in {@link #sorted}, the number of requests up to and including it. Empty without batches. */
+    private final long[] ranks;
+
+    /** Sorts and keeps an array, because a copy may not fit in memory. It includes the latency of each batch once. */
+    SortedLatencies(long[] latencies, List<Request> batches) {
+        sorted = latencies;
+        Arrays.sort(sorted);
+        ranks = new long[batches.isEmpty() ? 0 : sorted.length];
+        for (Request batch : batches) {
+            ranks[Arrays.binarySearch(sorted, batch.latency())] += batch.count() - 1;
+        }
+        for (int i = 0; i < ranks.length; i++) {
+            ranks[i] += 1 + (i == 0 ? 0 : ranks[i - 1]);
+        }
+    }
+
+    static SortedLatencies of(List<Request> requests) {
+        long[] latencies = new long[requests.size()];
+        Arrays.setAll(latencies, index -> requests.get(index).latency());
+        return new SortedLatencies(latencies, RequestLedger.select(requests, request -> request.count() > 1));
+    }
+
+    long count() {
+        return countBefore(sorted.length);
+    }
+
+    private long countBefore(int position) {
+        return ranks.length == 0 || position == 0 ? position : ranks[position - 1];
+    }
+
+    /** Returns the number of requests that took at most some nanoseconds. */
+    long countUpTo(long nanos) {
+        return countBefore(Bisection.first(sorted.length, position -> sorted[position] > nanos));
+    }
+
+    /** Returns the latency of the request with a rank from 1 to {@link #count}. */
+    long at(long rank) {
+        return sorted[Bisection.first(sorted.length, position -> countBefore(position + 1) >= rank)];
+    }
+
+    BigInteger sum() {
+        BigInteger sum = BigInteger.ZERO;
+        long small = 0;
+        for (int i = 0; i < sorted.length; i++) {
+            long requests = countBefore(i + 1) - countBefore(i);
+            if (requests == 1 && sorted[i] >= 0 && sorted[i] <= Long.MAX_VALUE - small) {
+                small += sorted[i];
+            } else {
+                sum = sum.add(BigInteger.valueOf(sorted[i]).multiply(BigInteger.valueOf(requests)));
+            }
+        }
+        return sum.add(BigInteger.valueOf(small));
+    }
+}
