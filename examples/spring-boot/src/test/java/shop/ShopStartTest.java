@@ -22,6 +22,7 @@ final class ShopStartTest {
                 .mix("read", 1)
                 .rate(2)
                 .withoutFaults()
+                .set("thresholds.answered", "'>= 100%'")
                 .run(Duration.ofSeconds(1))
                 .result();
     }
