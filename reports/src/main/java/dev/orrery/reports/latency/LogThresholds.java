@@ -52,7 +52,7 @@ public final class LogThresholds {
             zones.forEach((zone, own) -> new LogValues(own).of(metric).ifPresent(value -> byZone.put(zone, value)));
         }
         LogValues values = new LogValues(log);
-        // As in a run, the outages include those of each zone, whatever the limit asks for.
+        // As in a run, a single zone's outage counts, also for a limit that expects harm.
         Stream<Measured> ofZones = zones.values().stream()
                 .filter(_ -> metric.kind() == MetricKind.UNAVAILABLE && threshold.expectsHarm())
                 .flatMap(own -> new LogValues(own).of(metric).stream());
