@@ -78,7 +78,7 @@ public record Sample(
         MeasuredRequests writes = requests.only(request -> !request.name().equals("read"));
         MetricValues metrics = run.measured().metrics(notes);
         double total = run.broken() == null ? value(metrics, Metric.of(MetricKind.UNAVAILABLE)) : Double.NaN;
-        double outage = Math.max(total, (double) writes.longestNoticeableOutage());
+        double outage = Math.max(total, (double) writes.outages().longestNoticeable());
         boolean lacksWrites = (run.writesLost().isPresent()
                         || result.checks().stream().anyMatch(check -> DURABILITY.contains(check.name())))
                 && writes.ledger().sent().stream().noneMatch(Request::succeeded);
@@ -86,7 +86,7 @@ public record Sample(
                 seed,
                 result.amongSeeds(),
                 outage,
-                Stream.of(requests, writes).anyMatch(MeasuredRequests::isLongestOutageOpen),
+                Stream.of(requests, writes).anyMatch(each -> each.outages().isLongestOpen()),
                 outage >= LAST_MOMENTS && isUnavailableAt(mode.faultEnd(), requests, writes),
                 lacksWrites
                         ? Double.NaN

@@ -37,7 +37,7 @@ public record SystemResult(
                 throughput.points().stream().mapToDouble(Point::y).max().orElse(0);
         return new SystemResult(
                 result,
-                run.measured().requests().longestOutage(),
+                run.measured().requests().outages().longest(),
                 run.messagesAmongServers(),
                 throughput,
                 curves.latency(system),

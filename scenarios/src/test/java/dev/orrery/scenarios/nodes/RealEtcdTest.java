@@ -58,7 +58,7 @@ final class RealEtcdTest {
         Subject model = subject(MODEL, fault, "6s");
 
         long[] real = sorted(seed -> slowestWriteMillis(run(etcd, seed)));
-        long[] simulated = sorted(seed -> run(model, seed).requests().longestOutage() / 1_000_000);
+        long[] simulated = sorted(seed -> run(model, seed).requests().outages().longest() / 1_000_000);
         String figures =
                 fault + ", seeds 0..19: etcd " + Arrays.toString(real) + ", raft-kv " + Arrays.toString(simulated);
         System.out.println(figures);

@@ -440,7 +440,7 @@ class DueRequestsTest {
                 "{kill: resource, at: 5s}",
                 "");
         long expected = run.result().extent().virtualNanos() - length * SECOND;
-        assertEquals((double) expected, (double) run.requests().longestOutage(), 10.0 * MILLI);
+        assertEquals((double) expected, (double) run.requests().outages().longest(), 10.0 * MILLI);
     }
 
     @ParameterizedTest
@@ -498,7 +498,7 @@ class DueRequestsTest {
             """)
     void outageIsTheDelayOfTheHolder(String workload, String fault, double seconds) {
         FinishedRun run = run("central-lock", workload + ", options: {length: 4s}", "{" + fault + "}", "");
-        assertEquals(seconds * SECOND, (double) run.requests().longestOutage(), 250.0 * MILLI);
+        assertEquals(seconds * SECOND, (double) run.requests().outages().longest(), 250.0 * MILLI);
     }
 
     @Test

@@ -57,9 +57,9 @@ final class FaultImpactTest {
                 faults: [{kill: resource, at: 2s, for: %ds}]
                 """.formatted(seconds), 1);
 
-        assertEquals(seconds, run.requests().longestOutage() / 1e9, 0.6);
+        assertEquals(seconds, run.requests().outages().longest() / 1e9, 0.6);
         assertEquals(
-                run.requests().longestOutage(),
+                run.requests().outages().longest(),
                 nanos(run.impact().periods().get(1).outage(), 0));
     }
 

@@ -133,6 +133,7 @@ final class FinalState {
             return isVerified
                     ? Optional.empty()
                     : requests.between(Math.min(played.faults().endedAt(), until), until)
+                            .outages()
                             .finalOutage();
         }
         // Dead clients wait for nothing, but they do not show that the system works either.
@@ -140,7 +141,7 @@ final class FinalState {
                 .filter(client -> played.faults().principal(client.name()).equals(client.name()))
                 .toList();
         if (clients.isEmpty() || !played.system().down().containsAll(clients)) {
-            return requests.finalOutage();
+            return requests.outages().finalOutage();
         }
         long lastSuccess = requests.ledger().all().stream()
                 .filter(Request::succeeded)
@@ -152,7 +153,7 @@ final class FinalState {
     private Optional<Finding> deadZone() {
         return run.metrics().zones().stream()
                 .filter(zone -> !isAllowed(FinalState::isAboutOutages, zone))
-                .flatMap(zone -> run.requests().inZone(zone).finalOutage().stream()
+                .flatMap(zone -> run.requests().inZone(zone).outages().finalOutage().stream()
                         .map(outage -> neverAgain("zone " + zone, outage.from(), outage.to())))
                 .min(Comparator.comparingLong(Finding::from));
     }

@@ -80,8 +80,8 @@ public final class OpenQuestions {
     private static boolean mayStartOutage(MeasuredRun run) {
         return Stream.concat(Stream.of(""), run.metrics().zones().stream())
                 .map(run.requests()::inZone)
-                .anyMatch(requests ->
-                        requests.endsUnanswered() && requests.finalOutage().isEmpty());
+                .anyMatch(requests -> requests.outages().endsUnanswered()
+                        && requests.outages().finalOutage().isEmpty());
     }
 
     private static List<HistoryCheck> checksWithDeadlines(MeasuredRun run) {

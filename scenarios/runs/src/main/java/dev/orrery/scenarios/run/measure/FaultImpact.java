@@ -186,11 +186,12 @@ public final class FaultImpact {
                     new ArrayList<>(),
                     new TreeMap<>()));
         }
-        metrics.noticeableOutages()
+        metrics.outages()
+                .noticeable()
                 .forEach(outage -> rows.get(indexOf(outage)).outages().add(outage));
         for (String zone : played.history().zones()) {
             MeasuredRequests ofZone = metrics.inZone(zone);
-            for (Outage outage : ofZone.noticeableOutages()) {
+            for (Outage outage : ofZone.outages().noticeable()) {
                 rows.get(indexOf(outage)).zoneOutages().merge(ZONE + zone, length(outage, ofZone), FaultImpact::longer);
             }
         }
@@ -355,7 +356,7 @@ public final class FaultImpact {
                         .shares(
                                 harmed.isEmpty()
                                         ? outages.stream()
-                                                .flatMap(outage -> metrics.during(outage).stream())
+                                                .flatMap(outage -> metrics.outages().during(outage).stream())
                                                 .distinct()
                                                 .toList()
                                         : harmed),
@@ -437,7 +438,7 @@ public final class FaultImpact {
     }
 
     private Measured length(Outage outage, MeasuredRequests seenBy) {
-        Measured length = seenBy.measured(outage);
+        Measured length = seenBy.outages().measured(outage);
         if (length.atLeast()) {
             openOutages.add(length.nanos());
         }

@@ -61,9 +61,9 @@ final class NoticeableOutages {
 
     /** Returns the outages in the order of time. */
     List<Outage> all() {
-        return requests.noticeableOutages().stream()
+        return requests.outages().noticeable().stream()
                 .map(outage -> {
-                    List<Request> waiting = requests.during(outage);
+                    List<Request> waiting = requests.outages().during(outage);
                     return new Outage(
                             outage.from(),
                             outage.to(),
@@ -80,7 +80,7 @@ final class NoticeableOutages {
     List<Outage> partial(ImpactTable impact) {
         List<Outage> partial = new ArrayList<>();
         Spans<Outages.Outage> total =
-                new Spans<>(requests.noticeableOutages(), Outages.Outage::from, Outages.Outage::to);
+                new Spans<>(requests.outages().noticeable(), Outages.Outage::from, Outages.Outage::to);
         Spans<Request> due = new Spans<>(requests.ledger().all(), Request::arrivedAt, Request::dueAt);
         for (ImpactPeriod period : impact.periods()) {
             Harm harm = period.harm();

@@ -29,8 +29,8 @@ public record UnsentRequests(Set<Integer> heldUp, long paceNanos) {
                         requests.ledger().only(Request::succeeded).all())
                 .median();
         return new UnsentRequests(
-                requests.noticeableOutages().stream()
-                        .flatMap(outage -> requests.during(outage).stream())
+                requests.outages().noticeable().stream()
+                        .flatMap(outage -> requests.outages().during(outage).stream())
                         .map(Request::index)
                         .collect(Collectors.toSet()),
                 Math.max(MIN_PACE_NANOS, load.think().mean() + usual));
