@@ -66,6 +66,36 @@ final class RunProcessTest {
     }
 
     @Test
+    void interruptedSuiteKeepsItsFailure() throws Exception {
+        Assumptions.assumeTrue(Program.canBeInterrupted(), "this build runs in the background");
+        Path failing = Files.writeString(
+                folder.resolve("failing.yaml"),
+                Files.readString(scenario).replace("700h", "10s").replaceFirst("notebook", "failing")
+                        + "thresholds: {p50: < 1ns}\n");
+        Path junit = folder.resolve("junit.xml");
+        Program.Started started = program(
+                        "exec \"$@\"",
+                        "run",
+                        failing.toString(),
+                        scenario.toString(),
+                        "--out",
+                        out(),
+                        "--junit",
+                        junit.toString())
+                .start();
+        // The first line has the verdict of the first scenario.
+        while (Files.size(started.out()) == 0 && started.process().isAlive()) {
+            Thread.onSpinWait();
+        }
+        started.interrupt();
+        Program.Outcome outcome = started.end();
+
+        assertEquals(130, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.out().lines().anyMatch(line -> line.startsWith("FAILED ")), outcome::out);
+        assertTrue(Files.readString(junit).contains("failures=\"1\""));
+    }
+
+    @Test
     void fullDiskIsReported() throws Exception {
         // The limit on the size of files makes a write fail halfway, like a full disk.
         shorten();

@@ -69,25 +69,24 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
      * their operation. This takes one pass over the requests, which must be in the order in which they were sent.
      */
     public static boolean mayLast(List<Request> requests, long bound) {
-        record Operations(@Nullable Object scope, String name) {}
         Predicate<Request> isMissed = OperationOutage.isMissed(bound);
-        Set<Operations> recovered = new LinkedHashSet<>();
-        Map<@Nullable Object, Integer> misses = new LinkedHashMap<>();
-        for (Request request : requests.reversed()) {
+        // By client or key, and then by operation, the misses since the last success.
+        Map<@Nullable Object, Map<String, Integer>> misses = new LinkedHashMap<>();
+        for (Request request : requests) {
             for (Object scope : Arrays.asList(request.client(), request.key())) {
-                Operations own = new Operations(scope, request.name());
-                if (!isMissed.test(request)) {
+                if (isMissed.test(request)) {
+                    misses.computeIfAbsent(scope, _ -> new TreeMap<>()).merge(request.name(), 1, Integer::sum);
+                } else if (request.succeeded()
+                        && !request.name().equals("txn")
+                        && misses.get(scope) instanceof Map<String, Integer> own) {
                     // A transaction has several keys, and one that only reads does not show that writes work.
-                    if (request.succeeded() && !request.name().equals("txn")) {
-                        recovered.add(own);
-                    }
-                } else if (!recovered.contains(own)
-                        && misses.merge(scope, 1, Integer::sum) >= OperationOutage.MIN_MISSED) {
-                    return true;
+                    own.remove(request.name());
                 }
             }
         }
-        return false;
+        return misses.values().stream()
+                .anyMatch(
+                        own -> own.values().stream().mapToInt(Integer::intValue).sum() >= OperationOutage.MIN_MISSED);
     }
 
     /** Returns whether it affects a client, and not a key. */

@@ -3,6 +3,7 @@ package dev.orrery.sim.request;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 
@@ -28,9 +29,12 @@ public final class LatencyDistribution {
 
     /** Returns the distribution of the latencies of all the given requests. */
     public static LatencyDistribution of(List<Request> requests) {
-        return new LatencyDistribution(
-                SortedLatencies.of(RequestLedger.select(requests, Request::succeeded)),
-                SortedLatencies.of(RequestLedger.select(requests, request -> !request.succeeded())));
+        List<Request> successes = new ArrayList<>(requests.size());
+        List<Request> failures = new ArrayList<>();
+        for (Request request : requests) {
+            (request.succeeded() ? successes : failures).add(request);
+        }
+        return new LatencyDistribution(SortedLatencies.of(successes), SortedLatencies.of(failures));
     }
 
     /** Returns the distribution of two arrays, which it sorts and keeps, because a copy may not fit in memory. */

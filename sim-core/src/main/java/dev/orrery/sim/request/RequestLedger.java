@@ -1,6 +1,5 @@
 package dev.orrery.sim.request;
 
-import dev.orrery.sim.request.Request.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Every request that was due, and the period in which they are measured. All times are in nanoseconds. */
 public final class RequestLedger {
@@ -18,6 +18,7 @@ public final class RequestLedger {
     private final long from;
     private final long until;
     private final long end;
+    private @Nullable RequestTally tally;
 
     private RequestLedger(List<Request> all, long from, long until, long end) {
         this.all = all;
@@ -90,60 +91,38 @@ public final class RequestLedger {
 
     /** Returns the requests that were due in the measured period. */
     public List<Request> due() {
-        return select(all, this::isDue);
+        return select(all, request -> isMeasured(request, request.dueAt()));
     }
 
-    private boolean isDue(Request request) {
-        return isMeasured(request, request.dueAt());
-    }
-
-    private boolean isMeasured(Request request, long time) {
+    /** Returns whether a time of a request is in the measured period. */
+    boolean isMeasured(Request request, long time) {
         return time >= from && (time < until || (request.isFinished() && until == end));
     }
 
-    private List<Request> arrived() {
-        return select(all, request -> isMeasured(request, request.arrivedAt()));
+    private RequestTally tally() {
+        if (tally == null) {
+            tally = new RequestTally(this);
+        }
+        return tally;
     }
 
     /** Counts the requests that were due in the measured period. */
     public RequestCounts counts() {
-        return count(arrived());
+        return tally().counts();
     }
 
     /** Counts the requests that were due in each of a number of equal windows, which cover the measured period. */
     public List<RequestCounts> counts(long width, int windows) {
-        Map<Long, List<Request>> byWindow = arrived().stream()
+        Map<Long, List<Request>> byWindow = all.stream()
+                .filter(request -> isMeasured(request, request.arrivedAt()))
                 .collect(Collectors.groupingBy(
                         request -> Math.min(windows - 1, (request.arrivedAt() - from) / width),
                         TreeMap::new,
                         Collectors.toList()));
         return LongStream.range(0, windows)
-                .mapToObj(window -> count(byWindow.getOrDefault(window, List.of())))
+                .mapToObj(
+                        window -> with(byWindow.getOrDefault(window, List.of())).counts())
                 .toList();
-    }
-
-    private static RequestCounts count(List<Request> requests) {
-        long ok = 0;
-        long late = 0;
-        long failed = 0;
-        long unknown = 0;
-        long neverSent = 0;
-        long inProgress = 0;
-        long cancelled = 0;
-        for (Request request : requests) {
-            switch (request.outcome()) {
-                case OK -> ok += request.count();
-                case LATE -> late += request.count();
-                case FAILED -> failed += request.count();
-                case UNKNOWN, OVERDUE -> {
-                    unknown += request.wasSent() ? request.count() : 0;
-                    neverSent += request.wasSent() ? 0 : request.count();
-                }
-                case IN_PROGRESS -> inProgress += request.count();
-                case CANCELLED -> cancelled += request.count();
-            }
-        }
-        return new RequestCounts(ok, late, failed, unknown, neverSent, inProgress, cancelled);
     }
 
     /**
@@ -151,11 +130,7 @@ public final class RequestLedger {
      * number of requests that were due, so that the backlog of an earlier outage is not a gain.
      */
     public long responses() {
-        long responses = all.stream()
-                .filter(request -> request.succeeded() && request.endedAt() >= from && request.endedAt() <= until)
-                .mapToLong(Request::count)
-                .sum();
-        return Math.min(responses, arrived().stream().mapToLong(Request::count).sum());
+        return tally().responses();
     }
 
     /**
@@ -164,26 +139,12 @@ public final class RequestLedger {
      * finished counts from the start of that period.
      */
     public List<Request> timed() {
-        List<Request> timed = new ArrayList<>(all.size());
-        long slowest = -1;
-        for (Request request : all) {
-            if (isDue(request)) {
-                timed.add(request);
-                slowest = request.succeeded() ? Math.max(slowest, request.latency()) : slowest;
-            } else if (request.wasSent() && !request.isFinished() && request.sentAt() < from) {
-                timed.add(request.from(from));
-            }
-        }
-        long slowestSuccess = slowest;
-        return select(
-                timed,
-                request -> request.outcome() != Outcome.CANCELLED
-                        && request.latency() > (request.outcome() == Outcome.IN_PROGRESS ? slowestSuccess : -1));
+        return tally().timed();
     }
 
     /** Returns the {@linkplain #timed timed requests} of each name. */
     public SortedMap<String, List<Request>> timedByName() {
-        return timed().stream().collect(Collectors.groupingBy(Request::name, TreeMap::new, Collectors.toList()));
+        return tally().timedByName();
     }
 
     /** Filters without a stream, and without a copy if all requests match, because each run of a sweep does so often. */

@@ -2,6 +2,7 @@ package dev.orrery.sim.request;
 
 import dev.orrery.sim.collection.Bisection;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -27,8 +28,15 @@ final class SortedLatencies {
 
     static SortedLatencies of(List<Request> requests) {
         long[] latencies = new long[requests.size()];
-        Arrays.setAll(latencies, index -> requests.get(index).latency());
-        return new SortedLatencies(latencies, RequestLedger.select(requests, request -> request.count() > 1));
+        List<Request> batches = new ArrayList<>();
+        for (int i = 0; i < latencies.length; i++) {
+            Request request = requests.get(i);
+            latencies[i] = request.latency();
+            if (request.count() > 1) {
+                batches.add(request);
+            }
+        }
+        return new SortedLatencies(latencies, batches);
     }
 
     long count() {

@@ -11,12 +11,12 @@ import dev.orrery.sim.request.RequestLedger;
 import dev.orrery.sim.system.Invocation;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -111,7 +111,7 @@ final class ClientLedger {
 
     /** Keeps the steps of successful sequences from outnumbering the requests that an outage stopped at their first step. */
     private void countSequencesOnce(BitSet followUps) {
-        Map<String, Request> counted = new TreeMap<>();
+        Map<String, Request> counted = new LinkedHashMap<>();
         for (int i = 0; i < requests.size(); i++) {
             Request step = requests.get(i);
             Request earlier = counted.get(step.client());

@@ -56,7 +56,7 @@ public final class Clients {
     private final Map<Integer, Driver> drivers = new TreeMap<>();
 
     private final RetryLog retries = new RetryLog();
-    private final Map<Integer, Long> workStarts = new TreeMap<>();
+    private final Map<Integer, Long> workStarts = new LinkedHashMap<>();
     private final BitSet followUps = new BitSet();
 
     /** By operation, the time at which its client crashed. The history has only the time of the restart. */

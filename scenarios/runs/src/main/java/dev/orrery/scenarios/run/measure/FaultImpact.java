@@ -464,14 +464,16 @@ public final class FaultImpact {
             return Map.of();
         }
         long noticeable = (longest == null ? 0 : longest.nanos()) + ZoneFigures.MIN_OUTAGE_NANOS;
-        Map<String, RequestCounts> zones =
-                counts(ledger, request -> ZONE + played.history().zoneOf(request.client()));
+        Map<String, RequestCounts> zones = played.history().zones().isEmpty()
+                ? Map.of()
+                : counts(ledger, request -> ZONE + played.history().zoneOf(request.client()));
         if (differ(zones) || row.zoneOutages().values().stream().anyMatch(outage -> outage.nanos() >= noticeable)) {
             return zones;
         }
         // The steps of a sequence count as one request, so they have no separate success rates.
-        Map<String, RequestCounts> operations = counts(ledger, Request::name);
-        return operation.equals(LatencyFigures.ALL) && differ(operations) ? operations : Map.of();
+        Map<String, RequestCounts> operations =
+                operation.equals(LatencyFigures.ALL) ? counts(ledger, Request::name) : Map.of();
+        return differ(operations) ? operations : Map.of();
     }
 
     private static Map<String, RequestCounts> counts(RequestLedger ledger, Function<Request, String> part) {

@@ -44,6 +44,7 @@ public final class RequestOutages {
     private @Nullable Spans<Request> stalled;
     private @Nullable List<Outage> gaps;
     private @Nullable List<Outage> outages;
+    private @Nullable List<Outage> noticeable;
     private @Nullable NavigableSet<Long> failureTimes;
     private long @Nullable [] successTimes;
     private @Nullable NavigableSet<Long> faultTimes;
@@ -85,9 +86,12 @@ public final class RequestOutages {
 
     /** Returns the outages that users notice: those that are unusually long or last a second. */
     public List<Outage> noticeable() {
-        return all().stream()
-                .filter(gap -> gap.length() >= SECOND || (isUnusuallyLong(gap.length()) && !isSlowness(gap)))
-                .toList();
+        if (noticeable == null) {
+            noticeable = all().stream()
+                    .filter(gap -> gap.length() >= SECOND || (isUnusuallyLong(gap.length()) && !isSlowness(gap)))
+                    .toList();
+        }
+        return noticeable;
     }
 
     /** Returns the longest outage in nanoseconds. */

@@ -63,7 +63,10 @@ final class Stretches {
     private int of(Request request, long[] fastestSuccesses) {
         long due = request.dueAt();
         long wait = Math.min(request.latency(), request.timeout());
-        int own = of(due, due);
+        int own = at(due);
+        if (due + wait < all.get(own).until()) {
+            return own;
+        }
         long usual = all.get(own).active().isEmpty() ? Long.MAX_VALUE : 2 * fastestSuccesses[own];
         boolean wasEnded = request.missed() && wait < request.timeout();
         return of(lastingStarts, due, due + (wasEnded ? wait : Math.min(wait / 2, usual)));
@@ -74,8 +77,12 @@ final class Stretches {
         return of(starts, from, to);
     }
 
+    private int at(long time) {
+        return Bisection.first(all.size(), index -> all.get(index).until() > time);
+    }
+
     private int of(List<Integer> candidates, long from, long to) {
-        int index = Bisection.first(all.size(), i -> all.get(i).until() > from);
+        int index = at(from);
         if (all.get(index).until() > to) {
             return index;
         }
@@ -90,7 +97,7 @@ final class Stretches {
         all.forEach(stretch -> divided.add(new ArrayList<>()));
         long[] fastestSuccesses = new long[all.size()];
         for (Request request : requests) {
-            int index = of(request.dueAt(), request.dueAt());
+            int index = at(request.dueAt());
             if (request.succeeded() && request.endedAt() < all.get(index).until()) {
                 long fastest = fastestSuccesses[index];
                 fastestSuccesses[index] = fastest == 0 ? request.latency() : Math.min(fastest, request.latency());

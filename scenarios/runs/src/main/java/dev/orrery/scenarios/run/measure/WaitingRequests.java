@@ -3,6 +3,7 @@ package dev.orrery.scenarios.run.measure;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.WorkloadSpec;
 import dev.orrery.scenarios.run.play.PlayedRun;
+import dev.orrery.sim.collection.Bisection;
 import dev.orrery.sim.collection.Spans;
 import dev.orrery.sim.exhibit.LockTerm;
 import dev.orrery.sim.fault.ExecutedFault;
@@ -15,9 +16,10 @@ import dev.orrery.sim.system.LockStep;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -39,8 +41,11 @@ final class WaitingRequests {
 
     final boolean isLock;
 
-    /** The times at which healthy holders released a lock, in virtual nanoseconds. */
-    private final NavigableSet<Long> releases = new TreeSet<>();
+    /** The terms of a lock's holders, in the order of their starts. */
+    private final List<LockTerm> terms;
+
+    /** The times at which healthy holders released a lock, in virtual nanoseconds and in ascending order. */
+    private final long[] releases;
 
     /** The faults that had an effect. */
     final List<ExecutedFault> faults;
@@ -56,7 +61,9 @@ final class WaitingRequests {
     WaitingRequests(PlayedRun played) {
         this.played = played;
         workStarts = played.clients().workStarts();
-        List<LockTerm> terms = played.system().hooks().lockTerms();
+        terms = played.system().hooks().lockTerms().stream()
+                .sorted(Comparator.comparingLong(LockTerm::from))
+                .toList();
         faults = played.faults().effective();
         isLock = !terms.isEmpty();
         handOverNanos =
@@ -70,10 +77,12 @@ final class WaitingRequests {
                         .toList(),
                 ExecutedFault::at,
                 ExecutedFault::activeUntil);
+        releases = terms.stream()
+                .filter(term -> term.end() == LockTerm.End.RELEASED)
+                .mapToLong(LockTerm::until)
+                .sorted()
+                .toArray();
         for (LockTerm term : terms) {
-            if (term.end() == LockTerm.End.RELEASED) {
-                releases.add(term.until());
-            }
             if (term.failed()) {
                 failedHolders
                         .computeIfAbsent(term.client(), client -> new TreeSet<>())
@@ -87,7 +96,7 @@ final class WaitingRequests {
         BitSet futile = isLock ? futileWork(ledger) : new BitSet();
         long delayedRelease =
                 isLock ? Outages.unusualWait(ledger.only(this::isRelease).sent()) : 0;
-        Map<String, Long> workEnds = new TreeMap<>();
+        Map<String, Long> workEnds = new LinkedHashMap<>();
         for (Request request : ledger.sent()) {
             if (isNoEvidence(request)) {
                 continue;
@@ -135,23 +144,23 @@ final class WaitingRequests {
 
     /** Omits the attempts to acquire a lock that one client held for most of their wait, as the attempts of a standby. */
     List<Request> withoutLostRaces(List<Request> waiting) {
-        NavigableMap<Long, Long> terms = new TreeMap<>();
-        played.system().hooks().lockTerms().forEach(term -> terms.put(term.from(), term.claimedUntil()));
-        return !isLock
-                ? waiting
-                : waiting.stream()
-                        .filter(request -> {
-                            Map.Entry<Long, Long> term = terms.floorEntry(request.sentAt() + request.latency() / 2);
-                            LockStep step = lockStep(request.name());
-                            return term == null
-                                    || request.succeeded()
-                                    || (step != LockStep.ACQUIRE && step != LockStep.TRY)
-                                    || 2
-                                                    * (Math.min(term.getValue(), request.endedAt())
-                                                            - Math.max(term.getKey(), request.sentAt()))
-                                            < request.latency();
-                        })
-                        .toList();
+        return isLock ? waiting.stream().filter(request -> !lostRace(request)).toList() : waiting;
+    }
+
+    private boolean lostRace(Request request) {
+        LockStep step = request.succeeded() ? null : lockStep(request.name());
+        if (step != LockStep.ACQUIRE && step != LockStep.TRY) {
+            return false;
+        }
+        LockTerm term = lastTermFrom(request.sentAt() + request.latency() / 2);
+        return term != null
+                && 2 * (Math.min(term.claimedUntil(), request.endedAt()) - Math.max(term.from(), request.sentAt()))
+                        >= request.latency();
+    }
+
+    private @Nullable LockTerm lastTermFrom(long time) {
+        int later = Bisection.first(terms.size(), index -> terms.get(index).from() > time);
+        return later == 0 ? null : terms.get(later - 1);
     }
 
     /** Returns the time that the next client may take to notice a free lock: its longest retry delay, and a quarter more for messages. */
@@ -183,13 +192,16 @@ final class WaitingRequests {
 
     /** Counts the time from a release to the next acquisition as work, if waiting clients were only between two attempts. */
     private Request withoutHandOver(Request request) {
-        Long released = releases.floor(request.endedAt());
-        if (released == null
+        if (handOverNanos == 0
                 || lockStep(request.name()) != LockStep.ACQUIRE
-                || !(request.succeeded() || request.outcome() == Outcome.IN_PROGRESS)
-                || request.endedAt() - released >= handOverNanos) {
+                || !(request.succeeded() || request.outcome() == Outcome.IN_PROGRESS)) {
             return request;
         }
+        int later = Bisection.first(releases.length, index -> releases[index] > request.endedAt());
+        if (later == 0 || request.endedAt() - releases[later - 1] >= handOverNanos) {
+            return request;
+        }
+        long released = releases[later - 1];
         return request.from(Math.min(released, request.sentAt()))
                 .ending(request.endedAt(), Outcome.OK, request.endedAt() - released);
     }
