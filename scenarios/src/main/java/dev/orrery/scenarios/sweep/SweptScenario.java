@@ -65,6 +65,11 @@ record SweptScenario(String summary, Map<String, String> zones, String yaml) {
                 .name("zone", Map.Entry::getKey)
                 .text("servers and clients", Map.Entry::getValue)
                 .writeIfAny(page.markup());
-        page.markup().element("pre", yaml).line();
+        page.markup()
+                .open("details")
+                .element("summary", "YAML")
+                .element("pre", yaml)
+                .close()
+                .line();
     }
 }

@@ -141,9 +141,9 @@ final class PageLayoutTest {
         Chromium browser = open(report("compare"), width, 844);
 
         assertEquals(
-                List.of("variant", "checks", "answered", "p50", "p99", "unavailable", "result"),
+                List.of("mutant", "checks", "answered", "p50", "p99", "unavailable", "result"),
                 texts(browser, "#result th"));
-        assertEquals(List.of("mutant=none"), texts(browser, "#result tr:has(.best) td:first-child"));
+        assertEquals(List.of("none"), texts(browser, "#result tr:has(.best) td:first-child"));
         assertEquals(List.of("First failure of mutant=R01", "Reproduce"), texts(browser, "#commands .label"));
     }
 

@@ -26,7 +26,7 @@ enum WritingCommand {
     EXPLAIN("explain ~/out/fail/0x7 --points 2 --tries 1", "", "fail/0x7/explanation.json"),
     BALANCE("balance -n a,b -k IN --no-ranking --no-charts --out ~/out", "keys.txt", "balance.json"),
     BALANCE_JUNIT(
-            "balance -n a,b -k IN --no-ranking --no-charts --out ~/runs --threshold peak-to-mean<9 --junit ~/out/junit.xml",
+            "balance -n a,b -k IN --no-ranking --no-charts --out ~/runs --threshold keys<9 --junit ~/out/junit.xml",
             "keys.txt",
             "junit.xml"),
     REPORT_JUNIT(

@@ -208,8 +208,12 @@ final class RealFailoverTest {
             ProxyRules rules = NodeFile.read(configuration, "u", "").rules();
             Map<String, String> options = rules.options();
             options.remove("timeout");
-            options.put("non-idempotent", rules.sendsOnce(method) ? "100" : "0");
-            options.put("fail-timeout", "1h");
+            if (rules.sendsOnce(method) && !"refused".equals(options.get("retry-on"))) {
+                options.put("non-idempotent", "100");
+            }
+            if (isNginx) {
+                options.put("fail-timeout", "1h");
+            }
 
             assertEquals(List.of(), rules.omitted());
             assertEquals(
