@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +61,14 @@ final class SweepFiguresTest {
                 subject.text());
         sweep.tally().impact.spreads.forEach((name, spread) -> assertSpread(runs, name, spread, subject.text()));
         sweep.tally().impact.kinds.forEach((kind, figures) -> assertKind(all, kind, figures, subject.text()));
+        assertEquals(
+                runs.stream()
+                        .flatMap(run -> run.thresholds().stream())
+                        .filter(limit -> limit.notExercised() == null)
+                        .map(RunResult.Threshold::name)
+                        .collect(Collectors.toSet()),
+                sweep.thresholds().stream().map(Summary.Threshold::name).collect(Collectors.toSet()),
+                subject.text());
         sweep.thresholds().forEach(row -> assertThreshold(runs, row, subject.text()));
     }
 
@@ -115,6 +124,10 @@ final class SweepFiguresTest {
                     missed += limit.verdict() == Verdict.FAIL ? 1 : 0;
                 }
             }
+        }
+        assertEquals(values.isEmpty(), row.doubt() != null, row + "\n" + scenario);
+        if (values.isEmpty()) {
+            return;
         }
         BigDecimal worst =
                 row.limit().startsWith("<") ? Collections.max(values.values()) : Collections.min(values.values());
