@@ -39,12 +39,19 @@ public record LimitResult(
         List<Verdict> verdicts = runs.stream()
                 .map(run -> run.verdicts().getOrDefault(miss, Verdict.INCONCLUSIVE))
                 .toList();
-        Optional<Worst> worst = IntStream.range(0, Limits.isObjective(limit) ? runs.size() : 0)
+        List<Worst> all = IntStream.range(0, Limits.isObjective(limit) ? runs.size() : 0)
                 .boxed()
                 .flatMap(i ->
                         runs.get(i).named(Limits.nameOf(limit)).map(value -> new Worst(value, seeds.get(i))).stream())
+                .toList();
+        // The range of another seed may end higher, although its lower bound is smaller.
+        BigDecimal highest = all.stream().map(each -> each.value().highest()).reduce(BigDecimal.ZERO, BigDecimal::max);
+        Optional<Worst> worst = all.stream()
                 .min(Comparator.comparingDouble(
-                        each -> Limits.direction(limit) * each.value().value().doubleValue()));
+                        each -> Limits.direction(limit) * each.value().value().doubleValue()))
+                .map(each -> limit.isUpperLimit()
+                        ? new Worst(each.value().orUpTo(highest, "another seed may be worse"), each.seed())
+                        : each);
         return new LimitResult(
                 limit,
                 Collections.frequency(verdicts, Verdict.FAIL),

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.brittle.Brittle;
 import dev.orrery.scenarios.defaults.ZonedScenario;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
@@ -15,7 +17,6 @@ import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The user's limits decide a comparison. The seeds start at 0. */
 @Tag("seeds")
@@ -60,7 +62,7 @@ final class LimitedComparisonTest {
         return comparison.best().leaders().stream().map(Variant::name).toList();
     }
 
-    /** The truth comes from single runs. Both limited metrics are better if they are lower. */
+    /** The truth comes from single runs. Both limited metrics are better if they are lower, and a range is worse only as a whole. */
     @Test
     @Tag("slow")
     void variantThatIsWorseOnALimitInEverySeedAndNoBetterOnAnotherIsNeverBest() {
@@ -82,10 +84,10 @@ final class LimitedComparisonTest {
                                                 random.below(3))));
             }
             List<String> best = best(compare(subjects));
-            List<List<List<BigDecimal>>> values =
+            List<List<List<Measured>>> values =
                     subjects.stream().map(LimitedComparisonTest::limitedValues).toList();
             for (int variant = 0; variant < subjects.size(); variant++) {
-                List<List<BigDecimal>> own = values.get(variant);
+                List<List<Measured>> own = values.get(variant);
                 if (values.stream().anyMatch(other -> isDominated(own, other))) {
                     dominated++;
                     assertNotEquals(List.of("v" + variant), best, "seed " + seed);
@@ -96,25 +98,25 @@ final class LimitedComparisonTest {
     }
 
     /** Returns, for each threshold, its value in each seed. */
-    private static List<List<BigDecimal>> limitedValues(Subject subject) {
+    private static List<List<Measured>> limitedValues(Subject subject) {
         List<FinishedRun> runs = LongStream.range(0, SEEDS)
                 .mapToObj(seed -> Runs.run(subject, new Seed(seed), RunOptions.LEAN.keepGoing(true)))
                 .toList();
         return subject.scenario().thresholds().stream()
                 .map(limit -> runs.stream()
                         .map(run -> Objects.requireNonNull(
-                                        ThresholdCheck.of(limit, run.measured()).found())
-                                .value())
+                                ThresholdCheck.of(limit, run.measured()).found()))
                         .toList())
                 .toList();
     }
 
-    private static boolean isDominated(List<List<BigDecimal>> one, List<List<BigDecimal>> other) {
+    private static boolean isDominated(List<List<Measured>> one, List<List<Measured>> other) {
         List<Integer> leastSigns = IntStream.range(0, one.size())
                 .mapToObj(limit -> IntStream.range(0, SEEDS)
                         .map(seed -> one.get(limit)
                                 .get(seed)
-                                .compareTo(other.get(limit).get(seed)))
+                                .lowest()
+                                .compareTo(other.get(limit).get(seed).highest()))
                         .min()
                         .orElseThrow())
                 .toList();
@@ -167,5 +169,21 @@ final class LimitedComparisonTest {
                 .getFirst();
 
         assertEquals(percent, result.margin().orElseThrow(), 0.01);
+    }
+
+    /** These seeds generate closed loops, whose values are ranges. */
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(longs = {14, 30})
+    void limitThatIsTightenedByItsMarginStillHoldsInEverySeed(long seed) {
+        double margin = onlyLimit(seed, "p90: < 100s").margin().orElseThrow();
+        long micros = (long) Math.ceil((100 - margin) * 1_000_000) + 1;
+
+        assertEquals(Verdict.PASS, onlyLimit(seed, "p90: < " + micros + "us").verdict());
+    }
+
+    private static LimitResult onlyLimit(long seed, String limit) {
+        Subject subject = ZonedScenario.of(seed, "network: {latency: 1ms..30ms}\nthresholds: {" + limit + "}");
+        return compare(List.of(subject, subject)).outcomes().getFirst().limits().getFirst();
     }
 }

@@ -29,6 +29,16 @@ public record ThresholdResult(
             }
         }
         Verdict verdict = worst.against(limit);
+        // A lower bound in another zone may be smaller, but still have the higher end.
+        for (Measured other : zones.values()) {
+            if (verdict == Verdict.PASS
+                    && limit.isUpperLimit()
+                    && other.atLeast()
+                    && other.highest().compareTo(worst.highest()) > 0) {
+                worst = worst.orUpTo(other.highest(), other.reason());
+                worstZone = null;
+            }
+        }
         boolean showsRange = verdict == Verdict.PASS && limit.isUpperLimit() && worst.atLeast();
         return new ThresholdResult(
                 new RunResult.Threshold(
