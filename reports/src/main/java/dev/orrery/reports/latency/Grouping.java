@@ -2,6 +2,7 @@ package dev.orrery.reports.latency;
 
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.request.LatencyDistribution;
+import dev.orrery.sim.request.LatencyDistribution.Repeat;
 import dev.orrery.sim.request.Request.Outcome;
 import dev.orrery.sim.request.RequestCounts;
 import java.util.ArrayList;
@@ -62,6 +63,20 @@ final class Grouping {
         return groups;
     }
 
+    /** Returns the requests that the clients of a run's closed loop did not send while they waited for some requests. */
+    List<Repeat> unsent(IntPredicate isIncluded) {
+        return table.unsent.entrySet().stream()
+                .filter(behind -> isIncluded.test(behind.getKey()))
+                .map(behind -> new Repeat(
+                        durations.applyAsLong(behind.getKey()), isSuccess(behind.getKey()), behind.getValue()))
+                .toList();
+    }
+
+    /** A request that waits without end may still succeed. */
+    private boolean isSuccess(int request) {
+        return table.outcome(request) == Outcome.OK || durations.applyAsLong(request) == Long.MAX_VALUE;
+    }
+
     /** One group's requests. They are counted first, so that their arrays have the exact size. */
     private final class Tally {
         long ok;
@@ -86,11 +101,6 @@ final class Grouping {
                 atLeastFrom = table.timedOut(request) ? Math.min(atLeastFrom, table.duration(request)) : atLeastFrom;
                 timedSuccesses += isSuccess(request) ? 1 : 0;
             }
-        }
-
-        /** A request that waits without end may still succeed. */
-        private boolean isSuccess(int request) {
-            return table.outcome(request) == Outcome.OK || durations.applyAsLong(request) == Long.MAX_VALUE;
         }
 
         void collect(int request) {

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntUnaryOperator;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The latencies of a log that thresholds limit. Their ranges cover the requests whose durations the log lacks or cuts short. */
@@ -31,9 +31,8 @@ final class LimitedLatencies {
      * A number of requests without a duration.
      *
      * @param mayBeFaster whether they can also lower a statistic
-     * @param isBounded whether they are at most as slow as the slowest request
      */
-    private record Gap(long requests, boolean mayBeFaster, boolean isBounded, String reason) {}
+    private record Gap(long requests, boolean mayBeFaster, String reason) {}
 
     LimitedLatencies(List<Metric> metrics) {
         this.metrics =
@@ -55,20 +54,22 @@ final class LimitedLatencies {
             return;
         }
         List<Gap> gaps = gaps(group, table);
-        own.forEach(metric -> values.put(
-                metric, widened(Measured.exactly(metric.statistic(seen).orElseThrow()), metric, seen, gaps)));
+        int number = table.endpoints.getOrDefault(endpoint, -1);
+        IntPredicate isOwn = request -> endpoint.equals(Threshold.ALL_OPERATIONS) || table.endpoint(request) == number;
+        LatencyDistribution withUnsent = seen.with(new Grouping(table, table::duration).unsent(isOwn));
+        for (Metric metric : own) {
+            Measured value = widened(Measured.exactly(metric.statistic(seen).orElseThrow()), metric, seen, gaps)
+                    .orUpTo(metric.statistic(withUnsent).orElseThrow(), UnsentRequests.REASON);
+            values.put(metric, widened(value, metric, withUnsent, gaps));
+        }
         if (group.isLowerBound(LatencyFigures::max)) {
-            int number = table.endpoints.getOrDefault(endpoint, -1);
-            IntUnaryOperator groupOf = endpoint.equals(Threshold.ALL_OPERATIONS)
-                    ? _ -> 0
-                    : request -> table.endpoint(request) == number ? 0 : -1;
-            new Grouping(table, request -> table.timedOut(request) ? Long.MAX_VALUE : table.duration(request))
-                    .by(
-                            List.of(endpoint),
-                            groupOf,
-                            (_, endless) -> own.forEach(metric -> values.computeIfPresent(
-                                    metric,
-                                    (_, value) -> widened(ifEndless(value, metric, endless), metric, endless, gaps))));
+            Grouping endless =
+                    new Grouping(table, request -> table.timedOut(request) ? Long.MAX_VALUE : table.duration(request));
+            endless.by(List.of(endpoint), request -> isOwn.test(request) ? 0 : -1, (_, latencies) -> {
+                LatencyDistribution all = latencies.with(endless.unsent(isOwn));
+                own.forEach(metric -> values.computeIfPresent(
+                        metric, (_, value) -> widened(ifEndless(value, metric, all), metric, all, gaps)));
+            });
         }
     }
 
@@ -87,14 +88,12 @@ final class LimitedLatencies {
         long untimed = group.requests() - group.timed();
         long dropped = table.sources.stream().mapToLong(LogSource::dropped).sum();
         List<Gap> gaps = new ArrayList<>(List.of(
-                new Gap(unreadable, true, false, LogSource.unreadable(unreadable)),
-                new Gap(untimed, true, false, "the log has no duration for " + Format.count(untimed, "request")),
-                new Gap(dropped, false, false, "the load test dropped " + Format.count(dropped, "iteration"))));
+                new Gap(unreadable, true, LogSource.unreadable(unreadable)),
+                new Gap(untimed, true, "the log has no duration for " + Format.count(untimed, "request")),
+                new Gap(dropped, false, "the load test dropped " + Format.count(dropped, "iteration"))));
         Measurement.Requests run = table.measuredRequests;
         if (run != null) {
-            gaps.add(new Gap(run.withUnsent().due() - run.counts().due(), false, true, UnsentRequests.REASON));
-            gaps.add(new Gap(
-                    run.unlisted(), true, false, "the history lacks " + Format.count(run.unlisted(), "request")));
+            gaps.add(new Gap(run.unlisted(), true, "the history lacks " + Format.count(run.unlisted(), "request")));
         }
         gaps.removeIf(gap -> gap.requests() == 0);
         return gaps;
@@ -104,14 +103,12 @@ final class LimitedLatencies {
     private static Measured widened(Measured value, Metric metric, LatencyDistribution latencies, List<Gap> gaps) {
         Measured range = value;
         long faster = 0;
-        long bounded = 0;
         long endless = 0;
         for (Gap gap : gaps) {
             faster += gap.mayBeFaster() ? gap.requests() : 0;
-            bounded += gap.isBounded() ? gap.requests() : 0;
-            endless += gap.isBounded() ? 0 : gap.requests();
+            endless += gap.requests();
             range = range.including(BigDecimal.valueOf(lowest(metric, latencies, faster)), gap.reason())
-                    .including(BigDecimal.valueOf(highest(metric, latencies, bounded, endless)), gap.reason());
+                    .including(BigDecimal.valueOf(highest(metric, latencies, endless)), gap.reason());
         }
         return range;
     }
@@ -122,16 +119,13 @@ final class LimitedLatencies {
                 : latencies.quantile(metric.quantile().doubleValue(), faster, 0);
     }
 
-    private static long highest(Metric metric, LatencyDistribution latencies, long bounded, long endless) {
-        if (metric.kind() == MetricKind.MEAN) {
-            double fraction = (bounded + endless) / (double) (latencies.count() + bounded + endless);
-            return endless > latencies.count() / REQUESTS_PER_GAP
-                    ? Long.MAX_VALUE
-                    : latencies.mean() + (long) (fraction * (latencies.max() - latencies.mean()));
+    private static long highest(Metric metric, LatencyDistribution latencies, long endless) {
+        if (metric.kind() != MetricKind.MEAN) {
+            return latencies.quantile(metric.quantile().doubleValue(), 0, endless);
         }
-        double fraction = metric.quantile().doubleValue();
-        boolean isEndless = latencies.quantile(fraction, bounded, endless) == Long.MAX_VALUE;
-        return Math.min(
-                latencies.quantile(fraction, 0, bounded + endless), isEndless ? Long.MAX_VALUE : latencies.max());
+        double fraction = endless / (double) (latencies.count() + endless);
+        return endless > latencies.count() / REQUESTS_PER_GAP
+                ? Long.MAX_VALUE
+                : latencies.mean() + (long) (fraction * (latencies.max() - latencies.mean()));
     }
 }

@@ -209,6 +209,16 @@ public final class LogAnalysis {
         Stream.of(RequestKind.values()).forEach(kind -> kinds.put(kind, (long) table.count(kind)));
     }
 
+    /** Returns the requests whose latency stands for all: the acquisitions in the history of a lock, and otherwise all requests. */
+    RequestGroup main() {
+        String operation = measurement == null ? "" : measurement.operation();
+        return endpoints.stream()
+                .filter(endpoint ->
+                        !operation.isEmpty() && endpoint.name().equals(operation) && endpoint.latency() != null)
+                .findFirst()
+                .orElse(total);
+    }
+
     /** Chooses at random within each stride, because a fixed position could always hit the same step of a load test. */
     private void addSample(RequestTable table) {
         RandomStream random = new RandomStream(1);

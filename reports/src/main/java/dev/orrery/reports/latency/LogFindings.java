@@ -273,11 +273,11 @@ public record LogFindings(LogAnalysis log) {
                 0,
                 log.total.latency() == null
                         ? "The log has " + Format.count(log.total.requests(), "request") + ", but no known latencies."
-                        : "The median latency was " + log.total.text(LatencyFigures::p50)
-                                + (log.total.isLowerBound(LatencyFigures::p99)
+                        : "The median latency was " + log.main().text(LatencyFigures::p50)
+                                + (log.main().isLowerBound(LatencyFigures::p99)
                                         ? ", and the p99 was "
                                         : ", and 99% of the requests took at most ")
-                                + log.total.text(LatencyFigures::p99)
+                                + log.main().text(LatencyFigures::p99)
                                 + "."));
         if (log.total.errors() == 0 && log.hasAllFailures()) {
             findings.add(new Finding(0, "No request ended with an error."));

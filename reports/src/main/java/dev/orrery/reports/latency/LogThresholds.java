@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,8 +45,33 @@ public final class LogThresholds {
                         + Threshold.ERROR_RATE + ", " + SERVER_ERRORS + " and other percentiles"));
     }
 
+    /** Returns a threshold whose scope is one of some zones as a limit on that zone, and any other threshold unchanged. */
+    static Threshold inZones(Threshold threshold, Set<String> zones) {
+        Metric scoped = threshold.metric();
+        String zone = scoped.f();
+        if (!zones.contains(zone) || !scoped.name().startsWith(zone + ":")) {
+            return threshold;
+        }
+        String name = scoped.name().substring(zone.length() + 1);
+        String operation = scoped.kind().isLatency() ? Metric.operationIn(name) : Threshold.ALL_OPERATIONS;
+        return new Metric(name, scoped.kind(), operation, Threshold.Part.WHOLE.inZone(zone))
+                .limited(threshold.comparison(), threshold.limit(), threshold.limitText());
+    }
+
     /** Judges a threshold, given the requests of each zone in which a run's limits have to hold. */
     static RunResult.Threshold check(Threshold threshold, LogAnalysis log, Map<String, LogAnalysis> zones) {
+        Metric metric = threshold.metric();
+        if (!metric.part().zone().isEmpty()) {
+            LogAnalysis own = zones.get(metric.part().zone());
+            return own == null
+                    ? ThresholdResult.unmeasured(threshold, "nothing to measure")
+                            .threshold()
+                    : checkAll(threshold, own, Map.of());
+        }
+        return checkAll(threshold, log, zones);
+    }
+
+    private static RunResult.Threshold checkAll(Threshold threshold, LogAnalysis log, Map<String, LogAnalysis> zones) {
         Metric metric = threshold.metric();
         Map<String, Measured> byZone = new LinkedHashMap<>();
         if (metric.kind() != MetricKind.THROUGHPUT && !threshold.expectsHarm()) {

@@ -4,11 +4,14 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
+import dev.orrery.scenarios.language.Suggestion;
+import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.run.measure.Percentages;
 import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Optional;
 
 /** The values of a log's metrics. Their ranges cover what the log lacks. */
@@ -30,7 +33,14 @@ record LogValues(LogAnalysis log) {
     /** Returns why a metric has no value. */
     String whyAbsent(Metric metric) {
         if (group(metric).isEmpty()) {
-            return "no counted request has this endpoint: it is misspelled, absent or among the skipped lines";
+            List<String> names = log.endpoints.stream().map(RequestGroup::name).toList();
+            return UnknownWord.message(
+                    "no counted request has the endpoint",
+                    metric.f(),
+                    names.stream()
+                            .filter(name -> name.endsWith(" " + metric.f()))
+                            .findFirst()
+                            .or(() -> Suggestion.nearest(metric.f(), names)));
         }
         return switch (metric.kind()) {
             case THROUGHPUT -> "a rate needs exact timestamps";
@@ -96,8 +106,9 @@ record LogValues(LogAnalysis log) {
 
     private Optional<Measured> throughput(Metric metric, RequestGroup group) {
         Measurement run = log.measurement;
-        if (run != null && isOfAll(metric)) {
-            return MetricKind.ratio(run.responses(), Timeline.SECOND, run.until() - run.from())
+        Measurement.Requests measured = log.measuredRequests;
+        if (run != null && measured != null && isOfAll(metric)) {
+            return MetricKind.ratio(measured.responses(), Timeline.SECOND, run.until() - run.from())
                     .map(Measured::exactly);
         } else if (!log.hasTimes) {
             return Optional.empty();

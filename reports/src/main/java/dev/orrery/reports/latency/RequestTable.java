@@ -121,6 +121,9 @@ public final class RequestTable {
     /** The requests that this run counted for these clients. */
     Measurement.@Nullable Requests measuredRequests;
 
+    /** By request, the number of requests that its client in a run's closed loop would have sent while it waited. */
+    final Map<Integer, Long> unsent = new LinkedHashMap<>();
+
     /** The requests of the current file that never ended. */
     private final List<LoggedRequest> open = new ArrayList<>();
 
@@ -228,6 +231,9 @@ public final class RequestTable {
     void read(String name, TimedHistory recorded, String zone) {
         History history = recorded.history();
         Measurement run = history.measurement();
+        measurement = run;
+        measuredRequests = run == null ? null : run.zones().get(zone);
+        Map<Integer, Long> behind = measuredRequests == null ? Map.of() : measuredRequests.unsent();
         Set<Integer> cancelled = new TreeSet<>(run == null ? List.of() : run.cancelled());
         for (Operation operation : history.operations()) {
             LoggedRequest request = LoggedRequest.of(operation);
@@ -238,11 +244,12 @@ public final class RequestTable {
                     && !cancelled.contains(operation.index())
                     && (zone.isEmpty() || zone.equals(history.zoneOf(operation.client())))) {
                 add(request, request.start(), RequestEnd.of(operation, run.timeout()));
+                if (behind.get(operation.index()) instanceof Long requests) {
+                    unsent.put(size - 1, requests);
+                }
             }
         }
         if (run != null) {
-            measurement = run;
-            measuredRequests = run.zones().get(zone);
             first = run.from();
             until = run.until();
         }

@@ -154,6 +154,18 @@ final class OneJudgeTest {
                 json(outcome).get("thresholds").findValuesAsString("verdict"));
     }
 
+    @Test
+    void truncatedHistoryCountsOnlyItsOwnRequests() throws IOException {
+        run("run", write("shop.yaml", SHOP), "--seed=1");
+        List<String> lines = Files.readAllLines(folder.resolve("out/shop/0x1/history.edn"));
+        String cut = write("cut.edn", String.join("\n", lines.subList(0, lines.size() / 2)));
+
+        Outcome outcome =
+                orrery("report", cut, "--threshold=unavailable<1s", "--no-charts", "--out=" + folder.resolve("cut"));
+
+        assertEquals(3, outcome.exitCode(), outcome::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"runs/bad.yaml", "case/scenario.yaml", "linked/bad.YML"})
     void suiteRunsEveryFileThatOrreryDidNotWrite(String file) throws IOException {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.cli.CommandLineRun;
 import dev.orrery.scenarios.result.RunResult;
@@ -21,7 +22,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +46,11 @@ final class MeasuredHistoryTest {
             "unknown: < 2%",
             "throughput: '> 13/s'");
 
+    /** Limits for a zone, as a scenario and the command line write them. */
+    private static final Map<String, String> OF_ZONE = new TreeMap<>(Map.of(
+            "p95: {limit: < 400ms, zone: b}", "b:p95 < 400ms",
+            "error-rate: {limit: < 4%, zone: a}", "a:error-rate < 4%"));
+
     @TempDir
     private Path folder = Path.of("");
 
@@ -51,10 +59,12 @@ final class MeasuredHistoryTest {
         long decided = 0;
         long equal = 0;
         for (long seed : GeneratedScenario.seeds("0..14", "0..149").toArray()) {
-            Subject subject = ZonedScenario.of(seed, "thresholds: {" + String.join(", ", LIMITS) + "}");
+            Subject subject = ZonedScenario.of(
+                    seed,
+                    "thresholds: {" + String.join(", ", LIMITS) + ", " + String.join(", ", OF_ZONE.keySet()) + "}");
             FinishedRun run = Runs.run(subject, new Seed(seed), RunOptions.LEAN);
             JsonNode reported = report(run.history()).get("thresholds");
-            for (int i = 0; i < LIMITS.size(); i++) {
+            for (int i = 0; i < LIMITS.size() + OF_ZONE.size(); i++) {
                 RunResult.Threshold expected = run.result().thresholds().get(i);
                 String verdict = reported.get(i).get("verdict").asString();
                 String context = "seed " + seed + ": " + expected + " " + reported.get(i) + "\n" + subject.text();
@@ -72,13 +82,14 @@ final class MeasuredHistoryTest {
                 }
             }
         }
-        assertTrue(100 * equal >= 95 * decided, equal + " of " + decided);
+        assertTrue(100 * equal >= 99 * decided, equal + " of " + decided);
     }
 
     /** A latency can differ if the history lacks requests. */
     private static void assertSameValue(
             FinishedRun run, RunResult.Threshold expected, JsonNode reported, String context) {
-        boolean isLatency = MetricKind.named(expected.name()).orElseThrow().isLatency();
+        boolean isLatency =
+                Metric.kindOf(expected.name()).orElse(MetricKind.FAILED).isLatency();
         Measurement measurement = Objects.requireNonNull(run.history().measurement());
         if (!isLatency || Objects.requireNonNull(measurement.zones().get("")).unlisted() == 0) {
             assertEquals(expected.value(), reported.get("value").asString(), context);
@@ -92,6 +103,7 @@ final class MeasuredHistoryTest {
         List<String> words = new ArrayList<>(
                 List.of("report", file.toString(), "--json", "--no-charts", "--out=" + folder.resolve("report")));
         LIMITS.forEach(limit -> words.add("--threshold=" + limit.replace("'", "")));
+        OF_ZONE.values().forEach(limit -> words.add("--threshold=" + limit));
         CommandLineRun.Outcome outcome = CommandLineRun.orrery(words.toArray(String[]::new));
         assertFalse(outcome.out().isEmpty(), outcome::toString);
         return new JsonMapper().readTree(outcome.out());

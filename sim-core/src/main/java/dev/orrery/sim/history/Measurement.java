@@ -11,7 +11,7 @@ import java.util.Map;
  * @param until the time from which they were no longer measured
  * @param timeout the time from when a request was due until its deadline
  * @param operation the operation whose latency stands for all, such as the acquisition of a lock; empty if there is none
- * @param responses the successful responses that count towards the throughput
+ * @param completed the number of completed operations in the whole history
  * @param cancelled the indices of the operations whose clients were killed before their deadline
  * @param doubt why these requests cannot show that a limit is met; empty if they can
  * @param zones the requests of each zone in which a limit has to hold, and of all clients under the empty name
@@ -21,7 +21,7 @@ public record Measurement(
         long until,
         long timeout,
         String operation,
-        long responses,
+        long completed,
         List<Integer> cancelled,
         String doubt,
         Map<String, Requests> zones) {
@@ -30,8 +30,23 @@ public record Measurement(
      *
      * @param counts their outcomes
      * @param withUnsent their outcomes together with the requests that waiting clients of a closed loop would have sent
+     * @param responses the successful responses that count towards the throughput
+     * @param unsent by the index of a finished operation, the number of those requests that its client would have sent while it waited
      * @param unlisted the number of requests that count towards a latency, but are not among the finished operations of the measured period
      * @param outage the longest outage, followed by the length that it may have had; empty if there was nothing to measure
      */
-    public record Requests(RequestCounts counts, RequestCounts withUnsent, long unlisted, List<Long> outage) {}
+    public record Requests(
+            RequestCounts counts,
+            RequestCounts withUnsent,
+            long responses,
+            Map<Integer, Long> unsent,
+            long unlisted,
+            List<Long> outage) {}
+
+    /** Counts the completed operations of a history. A measurement does not describe a history from which some were removed. */
+    public static long completedIn(History history) {
+        return history.operations().stream()
+                .filter(operation -> operation.completedAt() != Operation.NEVER)
+                .count();
+    }
 }

@@ -17,6 +17,9 @@ public final class LatencyDistribution {
     private final SortedLatencies successes;
     private final SortedLatencies failures;
 
+    /** A number of further requests that fared like one of the distribution's requests. */
+    public record Repeat(long latency, boolean succeeded, long times) {}
+
     private LatencyDistribution(SortedLatencies successes, SortedLatencies failures) {
         this.successes = successes;
         this.failures = failures;
@@ -41,6 +44,18 @@ public final class LatencyDistribution {
     public static LatencyDistribution owning(long[] successes, long[] failures) {
         return new LatencyDistribution(
                 new SortedLatencies(successes, List.of()), new SortedLatencies(failures, List.of()));
+    }
+
+    /** Returns the distribution of the same arrays, in which some requests are repeated. */
+    public LatencyDistribution with(List<Repeat> repeats) {
+        return repeats.isEmpty()
+                ? this
+                : new LatencyDistribution(
+                        successes.with(
+                                repeats.stream().filter(Repeat::succeeded).toList()),
+                        failures.with(repeats.stream()
+                                .filter(repeat -> !repeat.succeeded())
+                                .toList()));
     }
 
     /** Returns the number of requests. */

@@ -1,6 +1,7 @@
 package dev.orrery.sim.request;
 
 import dev.orrery.sim.collection.Bisection;
+import dev.orrery.sim.request.LatencyDistribution.Repeat;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,16 +11,16 @@ import java.util.List;
 final class SortedLatencies {
     private final long[] sorted;
 
-    /** For each position in {@link #sorted}, the number of requests up to and including it. Empty without batches. */
+    /** For each position in {@link #sorted}, the number of requests up to and including it. Empty without repeats. */
     private final long[] ranks;
 
-    /** Sorts and keeps an array, because a copy may not fit in memory. It includes the latency of each batch once. */
-    SortedLatencies(long[] latencies, List<Request> batches) {
+    /** Sorts and keeps an array, because a copy may not fit in memory. It includes the latency of each repeat. */
+    SortedLatencies(long[] latencies, List<Repeat> repeats) {
         sorted = latencies;
         Arrays.sort(sorted);
-        ranks = new long[batches.isEmpty() ? 0 : sorted.length];
-        for (Request batch : batches) {
-            ranks[Arrays.binarySearch(sorted, batch.latency())] += batch.count() - 1;
+        ranks = new long[repeats.isEmpty() ? 0 : sorted.length];
+        for (Repeat repeat : repeats) {
+            ranks[Arrays.binarySearch(sorted, repeat.latency())] += repeat.times();
         }
         for (int i = 0; i < ranks.length; i++) {
             ranks[i] += 1 + (i == 0 ? 0 : ranks[i - 1]);
@@ -28,15 +29,20 @@ final class SortedLatencies {
 
     static SortedLatencies of(List<Request> requests) {
         long[] latencies = new long[requests.size()];
-        List<Request> batches = new ArrayList<>();
+        List<Repeat> repeats = new ArrayList<>();
         for (int i = 0; i < latencies.length; i++) {
             Request request = requests.get(i);
             latencies[i] = request.latency();
             if (request.count() > 1) {
-                batches.add(request);
+                repeats.add(new Repeat(request.latency(), request.succeeded(), request.count() - 1));
             }
         }
-        return new SortedLatencies(latencies, batches);
+        return new SortedLatencies(latencies, repeats);
+    }
+
+    /** Returns these latencies with other repeats. */
+    SortedLatencies with(List<Repeat> repeats) {
+        return new SortedLatencies(sorted, repeats);
     }
 
     long count() {

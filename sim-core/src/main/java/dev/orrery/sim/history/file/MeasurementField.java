@@ -22,6 +22,9 @@ final class MeasurementField {
             fields.put("counts", List.copyOf(requests.counts().byOutcome().values()));
             fields.put(
                     "withUnsent", List.copyOf(requests.withUnsent().byOutcome().values()));
+            fields.put("responses", requests.responses());
+            fields.put("heldUp", List.copyOf(requests.unsent().keySet()));
+            fields.put("unsent", List.copyOf(requests.unsent().values()));
             fields.put("unlisted", requests.unlisted());
             fields.put("outage", requests.outage());
             zones.put(zone, fields);
@@ -31,7 +34,7 @@ final class MeasurementField {
         fields.put("until", measured.until());
         fields.put("timeout", measured.timeout());
         fields.put("operation", measured.operation());
-        fields.put("responses", measured.responses());
+        fields.put("completed", measured.completed());
         fields.put("cancelled", measured.cancelled());
         fields.put("doubt", measured.doubt());
         fields.put("zones", zones);
@@ -45,7 +48,7 @@ final class MeasurementField {
                 && fields.get("until") instanceof Long until
                 && fields.get("timeout") instanceof Long timeout
                 && fields.get("operation") instanceof String operation
-                && fields.get("responses") instanceof Long responses
+                && fields.get("completed") instanceof Long completed
                 && fields.get("doubt") instanceof String doubt
                 && fields.get("zones") instanceof Map<?, ?> written)) {
             return null;
@@ -55,7 +58,7 @@ final class MeasurementField {
         List<Integer> cancelled =
                 numbers(fields.get("cancelled")).stream().map(Long::intValue).toList();
         return zones.size() == written.size() && zones.containsKey("")
-                ? new Measurement(from, until, timeout, operation, responses, cancelled, doubt, zones)
+                ? new Measurement(from, until, timeout, operation, completed, cancelled, doubt, zones)
                 : null;
     }
 
@@ -65,8 +68,18 @@ final class MeasurementField {
         }
         RequestCounts counts = counts(fields.get("counts"));
         RequestCounts withUnsent = counts(fields.get("withUnsent"));
-        return counts != null && withUnsent != null && fields.get("unlisted") instanceof Long unlisted
-                ? new Measurement.Requests(counts, withUnsent, unlisted, numbers(fields.get("outage")))
+        List<Long> heldUp = numbers(fields.get("heldUp"));
+        List<Long> behind = numbers(fields.get("unsent"));
+        Map<Integer, Long> unsent = new LinkedHashMap<>();
+        for (int i = 0; i < Math.min(heldUp.size(), behind.size()); i++) {
+            unsent.put(heldUp.get(i).intValue(), behind.get(i));
+        }
+        return counts != null
+                        && withUnsent != null
+                        && fields.get("responses") instanceof Long responses
+                        && fields.get("unlisted") instanceof Long unlisted
+                ? new Measurement.Requests(
+                        counts, withUnsent, responses, unsent, unlisted, numbers(fields.get("outage")))
                 : null;
     }
 

@@ -10,6 +10,7 @@ import dev.orrery.sim.request.RequestLedger;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The description of a run's measurement for its history, with which a report on that history agrees with the run. */
 public final class HistoryMeasurement {
@@ -28,7 +29,7 @@ public final class HistoryMeasurement {
                 ledger.until(),
                 run.played().scenario().workload().timeout(),
                 operation.equals(LatencyFigures.ALL) ? "" : operation,
-                ledger.responses(),
+                Measurement.completedIn(run.played().history()),
                 ledger.due().stream()
                         .filter(request -> request.wasSent() && request.outcome() == Request.Outcome.CANCELLED)
                         .map(Request::index)
@@ -41,13 +42,22 @@ public final class HistoryMeasurement {
         MeasuredRequests requests = run.requests().inZone(zone);
         Metric outage = Metric.of(MetricKind.UNAVAILABLE).in(Threshold.Part.WHOLE.inZone(zone));
         RequestLedger ledger = requests.ledger();
-        long listed = ledger.due().stream()
-                .filter(request -> request.wasSent() && request.isFinished())
-                .count();
+        Map<Integer, Long> unsent = new TreeMap<>();
+        long unlisted = 0;
+        for (Request request : ledger.timed()) {
+            long entries = Math.max(1, requests.unsent().addTo(request).count());
+            if (!request.wasSent() || !request.isFinished()) {
+                unlisted += entries;
+            } else if (entries > 1) {
+                unsent.put(request.index(), entries - 1);
+            }
+        }
         return new Measurement.Requests(
                 ledger.counts(),
                 requests.countsWithUnsent(),
-                requests.latencies(Threshold.ALL_OPERATIONS).count() - listed,
+                ledger.responses(),
+                unsent,
+                unlisted,
                 run.metrics()
                         .pooled(outage)
                         .map(found -> List.of(found.nanos(), found.highest().longValue()))
