@@ -44,14 +44,18 @@ public record LimitResult(
                 .flatMap(i ->
                         runs.get(i).named(Limits.nameOf(limit)).map(value -> new Worst(value, seeds.get(i))).stream())
                 .toList();
-        // The range of another seed may end higher, although its lower bound is smaller.
-        BigDecimal highest = all.stream().map(each -> each.value().highest()).reduce(BigDecimal.ZERO, BigDecimal::max);
+        // The range of another seed may come closer to the limit, although its value is better.
         Optional<Worst> worst = all.stream()
                 .min(Comparator.comparingDouble(
                         each -> Limits.direction(limit) * each.value().value().doubleValue()))
-                .map(each -> limit.isUpperLimit()
-                        ? new Worst(each.value().orUpTo(highest, "another seed may be worse"), each.seed())
-                        : each);
+                .map(first -> new Worst(
+                        all.stream()
+                                .map(Worst::value)
+                                .reduce(
+                                        first.value(),
+                                        (range, other) ->
+                                                range.orAsBadAs(limit.metric().kind(), other)),
+                        first.seed()));
         return new LimitResult(
                 limit,
                 Collections.frequency(verdicts, Verdict.FAIL),
@@ -82,9 +86,9 @@ public record LimitResult(
             return OptionalDouble.empty();
         }
         double bound = limit.limit().doubleValue();
-        // A lower bound that meets its limit is only as safe as the end of its range.
-        BigDecimal value = missed == 0 && limit.isUpperLimit()
-                ? worst.value().highest()
+        // A value that meets its limit is only as safe as the end of its range.
+        BigDecimal value = missed == 0
+                ? worst.value().worstCase(limit.metric().kind())
                 : worst.value().value();
         double distance = limit.convert(value).doubleValue() - bound;
         boolean isOfSuccesses = !limit.isUpperLimit() && limit.metric().kind().unit() == MetricKind.Unit.PERCENT;

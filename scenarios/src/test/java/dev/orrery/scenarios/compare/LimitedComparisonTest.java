@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,6 +181,23 @@ final class LimitedComparisonTest {
         long micros = (long) Math.ceil((100 - margin) * 1_000_000) + 1;
 
         assertEquals(Verdict.PASS, onlyLimit(seed, "p90: < " + micros + "us").verdict());
+    }
+
+    /** Seed 25 generates a closed loop with an outage. */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"answered: \"> %s%%\", true", "error-rate: < %s%%, false", "failed: < %s%%, false"})
+    void percentageThatIsTightenedByItsMarginStillHoldsInEverySeed(String limit, boolean isOfSuccesses) {
+        double margin =
+                onlyLimit(25, limit.formatted(isOfSuccesses ? 1 : 99)).margin().orElseThrow();
+        long used = (long) Math.floor(0.99 * (100 - margin)) + 1;
+
+        assertEquals(
+                List.of(Verdict.PASS, Verdict.INCONCLUSIVE),
+                Stream.of(used, used - 2)
+                        .map(percent -> onlyLimit(25, limit.formatted(isOfSuccesses ? 100 - percent : percent))
+                                .verdict())
+                        .toList());
     }
 
     private static LimitResult onlyLimit(long seed, String limit) {

@@ -80,6 +80,14 @@ public record Measured(BigDecimal value, BigDecimal lowest, BigDecimal highest, 
         return other.compareTo(value) == metric.worst().compareTo(value) ? including(other, why) : this;
     }
 
+    /** Widens the range to the worse end of another range. It becomes a lower bound if that end belongs to a lower bound. */
+    public Measured orAsBadAs(MetricKind metric, Measured other) {
+        BigDecimal end = other.worstCase(metric);
+        return other.atLeast && end.compareTo(highest) > 0
+                ? orUpTo(end, other.reason)
+                : orAsBadAs(metric, end, other.reason);
+    }
+
     /** Widens the range to the worst value of a metric. */
     public Measured orWorse(MetricKind metric, String why) {
         return including(metric.worst(), why);

@@ -29,15 +29,14 @@ public record ThresholdResult(
             }
         }
         Verdict verdict = worst.against(limit);
-        // A lower bound in another zone may be smaller, but still have the higher end.
-        for (Measured other : zones.values()) {
-            if (verdict == Verdict.PASS
-                    && limit.isUpperLimit()
-                    && other.atLeast()
-                    && other.highest().compareTo(worst.highest()) > 0) {
-                worst = worst.orUpTo(other.highest(), other.reason());
-                worstZone = null;
-            }
+        if (verdict == Verdict.PASS) {
+            // The range of another zone may come closer to the limit, although its value is better.
+            Measured widest = zones.values().stream()
+                    .reduce(
+                            worst,
+                            (range, other) -> range.orAsBadAs(limit.metric().kind(), other));
+            worstZone = widest.atLeast() && widest.highest().compareTo(worst.highest()) > 0 ? null : worstZone;
+            worst = widest;
         }
         boolean showsRange = verdict == Verdict.PASS && limit.isUpperLimit() && worst.atLeast();
         return new ThresholdResult(

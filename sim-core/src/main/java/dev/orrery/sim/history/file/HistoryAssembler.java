@@ -134,10 +134,10 @@ public final class HistoryAssembler {
         }
         history.setReading(recorded.reading());
         history.setOrigin(recorded.origin());
-        Measurement measured = null;
         if (!events.isEmpty()) {
             history.setProvenance(provenanceOf(events.get(0)));
-            measured = MeasurementField.read(events.get(0).get(MeasurementField.NAME));
+            Measurement measured = MeasurementField.read(events.get(0).get(MeasurementField.NAME));
+            history.setMeasurement(() -> measured);
         }
         RecordedEvent none = new RecordedEvent(0);
         for (int i = 0; i < events.size(); i++) {
@@ -145,9 +145,6 @@ public final class HistoryAssembler {
             events.set(i, none);
             now += timed ? 0 : 1;
         }
-        Measurement ofWhole =
-                measured != null && measured.completed() == Measurement.completedIn(history) ? measured : null;
-        history.setMeasurement(() -> ofWhole);
         return history;
     }
 
