@@ -93,7 +93,8 @@ final class LimitedLatencies {
                 new Gap(dropped, false, "the load test dropped " + Format.count(dropped, "iteration"))));
         Measurement.Requests run = table.measuredRequests;
         if (run != null) {
-            gaps.add(new Gap(run.unlisted(), true, "the history lacks " + Format.count(run.unlisted(), "request")));
+            long lacking = run.unlisted() + table.removed;
+            gaps.add(new Gap(lacking, true, "the history lacks " + Format.count(lacking, "request")));
         }
         gaps.removeIf(gap -> gap.requests() == 0);
         return gaps;

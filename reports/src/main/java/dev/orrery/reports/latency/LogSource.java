@@ -115,6 +115,10 @@ public record LogSource(
                         ? "this history has no deadlines, warm-up or unsent requests, so each sent operation counts with its own outcome"
                         : "as in the run, the requests count that were due from " + Durations.brief(run.from())
                                 + " until " + Durations.brief(run.until()));
+        if (run != null && run.removedFrom(history) > 0) {
+            notes.add("the file lacks " + Format.count(run.removedFrom(history), "operation")
+                    + " of the run, but the totals include them");
+        }
         if (run != null && !run.operation().isEmpty()) {
             notes.add("a limit on latency covers '" + run.operation()
                     + "', and a sequence of operations is one request in a percentage");

@@ -161,6 +161,11 @@ record LogValues(LogAnalysis log) {
         range = Percentages.orAsBadAs(
                 range, kind, worst, "the endpoint of " + Format.count(dropped, "dropped iteration") + " is unknown");
 
+        Measurement.Requests run = log.measuredRequests;
+        long lacking = run == null ? 0 : Math.max(0, run.withUnsent().due() - log.total.requests());
+        worst = worst.plus(new RequestCounts(0, 0, 0, 0, lacking, 0, 0));
+        range = Percentages.orAsBadAs(range, kind, worst, "the history lacks " + Format.count(lacking, "request"));
+
         long unreadable = log.sum(LogSource::unreadable);
         long unknown = kind == MetricKind.UNKNOWN ? unreadable : 0;
         String reason = LogSource.unreadable(unreadable);

@@ -121,6 +121,9 @@ public final class RequestTable {
     /** The requests that this run counted for these clients. */
     Measurement.@Nullable Requests measuredRequests;
 
+    /** The number of operations that the run completed, but that were removed from its history. */
+    long removed;
+
     /** By request, the number of requests that its client in a run's closed loop would have sent while it waited. */
     final Map<Integer, Long> unsent = new LinkedHashMap<>();
 
@@ -250,6 +253,7 @@ public final class RequestTable {
             }
         }
         if (run != null) {
+            removed = run.removedFrom(history);
             first = run.from();
             until = run.until();
         }

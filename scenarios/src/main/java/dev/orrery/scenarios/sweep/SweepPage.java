@@ -221,7 +221,7 @@ final class SweepPage {
         for (long worst : worstSeeds) {
             String seed = new Seed(worst).brief();
             List<String> limits = summary.thresholds().stream()
-                    .filter(row -> row.worstSeed() == worst)
+                    .filter(row -> row.worstSeed() == worst && row.doubt() == null)
                     .map(Summary.Threshold::name)
                     .distinct()
                     .toList();

@@ -154,14 +154,15 @@ final class OneJudgeTest {
                 json(outcome).get("thresholds").findValuesAsString("verdict"));
     }
 
-    @Test
-    void truncatedHistoryCountsOnlyItsOwnRequests() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"p99<1m", "read:failed<1%"})
+    void truncatedHistoryCannotMeetALimitThatItsLostOperationsMayMiss(String limit) throws IOException {
         run("run", write("shop.yaml", SHOP), "--seed=1");
         List<String> lines = Files.readAllLines(folder.resolve("out/shop/0x1/history.edn"));
         String cut = write("cut.edn", String.join("\n", lines.subList(0, lines.size() / 2)));
 
         Outcome outcome =
-                orrery("report", cut, "--threshold=unavailable<1s", "--no-charts", "--out=" + folder.resolve("cut"));
+                orrery("report", cut, "--threshold=" + limit, "--no-charts", "--out=" + folder.resolve("cut"));
 
         assertEquals(3, outcome.exitCode(), outcome::toString);
     }

@@ -43,7 +43,12 @@ public record Measurement(
             long unlisted,
             List<Long> outage) {}
 
-    /** Counts the completed operations of a history. A measurement does not describe a history from which some were removed. */
+    /** Returns the number of completed operations that a copy of the history lacks, for example because it was truncated. */
+    public long removedFrom(History copy) {
+        return Math.max(0, completed - completedIn(copy));
+    }
+
+    /** Counts the completed operations of a history. */
     public static long completedIn(History history) {
         return history.operations().stream()
                 .filter(operation -> operation.completedAt() != Operation.NEVER)

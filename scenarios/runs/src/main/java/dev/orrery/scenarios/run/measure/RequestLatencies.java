@@ -54,11 +54,6 @@ public final class RequestLatencies {
                         .toList());
     }
 
-    /** Returns the number of requests that have a latency. */
-    long count() {
-        return seen.count();
-    }
-
     /** Returns a latency metric; empty if no request has a latency. */
     Optional<Measured> of(Metric metric) {
         if (metric.kind() != MetricKind.MEAN) {
