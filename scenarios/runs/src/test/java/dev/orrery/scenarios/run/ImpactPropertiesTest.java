@@ -151,10 +151,11 @@ final class ImpactPropertiesTest {
         Map<Long, RequestCounts> endedWithPause = failuresUntil(later, with);
         endedWithPause
                 .keySet()
-                .removeIf(from -> without.result().impact().periods().stream()
-                        .anyMatch(period -> period.from() == from
-                                && period.harm() != null
-                                && period.harm().end() >= later));
+                .removeIf(from -> !ended.containsKey(from)
+                        && without.result().impact().periods().stream()
+                                .anyMatch(period -> period.from() == from
+                                        && period.harm() != null
+                                        && period.harm().end() >= later));
         assertEquals(ended, endedWithPause);
     }
 
