@@ -120,7 +120,7 @@ public record LogSource(
                     + " of the run, but the totals include them");
         }
         if (run != null && !run.operation().isEmpty()) {
-            notes.add("a limit on latency covers '" + run.operation()
+            notes.add("the headline's latency and its limits cover '" + run.operation()
                     + "', and a sequence of operations is one request in a percentage");
         }
         Optional.ofNullable(history.reading()).ifPresent(reading -> addIgnored(notes, reading.ignored()));

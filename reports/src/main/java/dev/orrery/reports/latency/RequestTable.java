@@ -247,7 +247,8 @@ public final class RequestTable {
                     && !cancelled.contains(operation.index())
                     && (zone.isEmpty() || zone.equals(history.zoneOf(operation.client())))) {
                 add(request, request.start(), RequestEnd.of(operation, run.timeout()));
-                if (behind.get(operation.index()) instanceof Long requests) {
+                Long requests = behind.get(operation.index());
+                if (requests != null) {
                     unsent.put(size - 1, requests);
                 }
             }

@@ -76,11 +76,12 @@ public record ScopedOutage(String scope, Outage outage, List<Request> missed, do
             for (Object scope : Arrays.asList(request.client(), request.key())) {
                 if (isMissed.test(request)) {
                     misses.computeIfAbsent(scope, _ -> new TreeMap<>()).merge(request.name(), 1, Integer::sum);
-                } else if (request.succeeded()
-                        && !request.name().equals("txn")
-                        && misses.get(scope) instanceof Map<String, Integer> own) {
+                } else if (request.succeeded() && !request.name().equals("txn")) {
                     // A transaction has several keys, and one that only reads does not show that writes work.
-                    own.remove(request.name());
+                    Map<String, Integer> own = misses.get(scope);
+                    if (own != null) {
+                        own.remove(request.name());
+                    }
                 }
             }
         }
