@@ -7,7 +7,6 @@ import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.run.measure.UnsentRequests;
-import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.request.LatencyDistribution;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -47,8 +46,9 @@ final class LimitedLatencies {
 
     /** Measures the metrics of an endpoint, or of {@link Threshold#ALL_OPERATIONS}. */
     void measure(String endpoint, RequestGroup group, LatencyDistribution seen, RequestTable table) {
+        RunRequests run = table.runRequests;
         List<Metric> own = metrics.stream()
-                .filter(metric -> table.limitedEndpoint(metric).equals(endpoint))
+                .filter(metric -> endpoint.equals(run == null ? metric.f() : run.limitedEndpoint(metric)))
                 .toList();
         if (own.isEmpty() || seen.count() == 0) {
             return;
@@ -91,10 +91,9 @@ final class LimitedLatencies {
                 new Gap(unreadable, true, LogSource.unreadable(unreadable)),
                 new Gap(untimed, true, "the log has no duration for " + Format.count(untimed, "request")),
                 new Gap(dropped, false, "the load test dropped " + Format.count(dropped, "iteration"))));
-        Measurement.Requests run = table.measuredRequests;
+        RunRequests run = table.runRequests;
         if (run != null) {
-            long lacking = run.unlisted() + table.removed;
-            gaps.add(new Gap(lacking, true, "the history lacks " + Format.count(lacking, "request")));
+            gaps.add(new Gap(run.lacking(), true, run.whyLacking()));
         }
         gaps.removeIf(gap -> gap.requests() == 0);
         return gaps;

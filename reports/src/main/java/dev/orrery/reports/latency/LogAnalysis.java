@@ -7,7 +7,6 @@ import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
@@ -100,10 +99,7 @@ public final class LogAnalysis {
     final LimitedLatencies limitedLatencies;
 
     /** The run's measurement of these requests; null unless they are from a run's history. */
-    final @Nullable Measurement measurement;
-
-    /** The requests that this run counted, including those that its history lacks. */
-    final Measurement.@Nullable Requests measuredRequests;
+    final @Nullable RunRequests runRequests;
 
     /** The latencies of each server, in a form that two logs can compare. */
     final Map<RequestTable.Server, SymptomTable.Cell> serverLatencies;
@@ -148,8 +144,7 @@ public final class LogAnalysis {
         this.thresholds = List.copyOf(thresholds);
         limitedLatencies =
                 new LimitedLatencies(thresholds.stream().map(Threshold::metric).toList());
-        measurement = table.measurement;
-        measuredRequests = table.measuredRequests;
+        runRequests = table.runRequests;
         maybeLate = maybeLate(table);
         inProgress = table.inProgress;
         sources = List.copyOf(table.sources);
@@ -211,7 +206,7 @@ public final class LogAnalysis {
 
     /** Returns the requests whose latency stands for all: the acquisitions in the history of a lock, and otherwise all requests. */
     RequestGroup main() {
-        String operation = measurement == null ? "" : measurement.operation();
+        String operation = runRequests == null ? "" : runRequests.run().operation();
         return endpoints.stream()
                 .filter(endpoint ->
                         !operation.isEmpty() && endpoint.name().equals(operation) && endpoint.latency() != null)

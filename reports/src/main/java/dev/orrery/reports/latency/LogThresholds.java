@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -58,34 +59,35 @@ public final class LogThresholds {
                 .limited(threshold.comparison(), threshold.limit(), threshold.limitText());
     }
 
-    /** Judges a threshold, given the requests of each zone in which a run's limits have to hold. */
-    static RunResult.Threshold check(Threshold threshold, LogAnalysis log, Map<String, LogAnalysis> zones) {
+    /** Judges a threshold, given the values of each zone in which a run's limits have to hold. */
+    static RunResult.Threshold check(Threshold threshold, LogAnalysis log, Map<String, ZoneValues> zones) {
         Metric metric = threshold.metric();
-        if (!metric.part().zone().isEmpty()) {
-            LogAnalysis own = zones.get(metric.part().zone());
-            return own == null
-                    ? ThresholdResult.unmeasured(threshold, "nothing to measure")
-                            .threshold()
-                    : checkAll(threshold, own, Map.of());
-        }
-        return checkAll(threshold, log, zones);
+        String zone = metric.part().zone();
+        ThresholdResult result = zone.isEmpty()
+                ? checkAll(threshold, new LogValues(log), zones)
+                : Optional.ofNullable(zones.get(zone))
+                        .flatMap(values -> values.of(metric))
+                        .map(found -> ThresholdResult.of(threshold, found, Map.of()))
+                        .orElseGet(() -> ThresholdResult.unmeasured(threshold, "nothing to measure"));
+        return result.threshold();
     }
 
-    private static RunResult.Threshold checkAll(Threshold threshold, LogAnalysis log, Map<String, LogAnalysis> zones) {
+    private static ThresholdResult checkAll(Threshold threshold, LogValues values, Map<String, ZoneValues> zones) {
         Metric metric = threshold.metric();
-        Map<String, Measured> byZone = new LinkedHashMap<>();
-        if (metric.kind() != MetricKind.THROUGHPUT && !threshold.expectsHarm()) {
-            zones.forEach((zone, own) -> new LogValues(own).of(metric).ifPresent(value -> byZone.put(zone, value)));
-        }
-        LogValues values = new LogValues(log);
         // As in a run, a single zone's outage counts, also for a limit that expects harm.
         Stream<Measured> ofZones = zones.values().stream()
                 .filter(_ -> metric.kind() == MetricKind.UNAVAILABLE && threshold.expectsHarm())
-                .flatMap(own -> new LogValues(own).of(metric).stream());
-        return Stream.concat(values.of(metric).stream(), ofZones)
-                .max(Comparator.comparing(Measured::value))
-                .map(found -> ThresholdResult.of(threshold, found, byZone))
-                .orElseGet(() -> ThresholdResult.unmeasured(threshold, values.whyAbsent(metric)))
-                .threshold();
+                .flatMap(own -> own.of(metric).stream());
+        Optional<Measured> found =
+                Stream.concat(values.of(metric).stream(), ofZones).max(Comparator.comparing(Measured::value));
+        if (found.isEmpty()) {
+            return ThresholdResult.unmeasured(threshold, values.whyAbsent(metric));
+        }
+        Map<String, Measured> byZone = new LinkedHashMap<>();
+        if (metric.kind() != MetricKind.THROUGHPUT && !threshold.expectsHarm()) {
+            zones.forEach(
+                    (zone, own) -> own.orWorseThan(found.get(), metric).ifPresent(value -> byZone.put(zone, value)));
+        }
+        return ThresholdResult.of(threshold, found.get(), byZone);
     }
 }

@@ -8,7 +8,6 @@ import dev.orrery.scenarios.language.Suggestion;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.run.measure.Percentages;
-import dev.orrery.sim.history.Measurement;
 import dev.orrery.sim.request.RequestCounts;
 import java.math.BigDecimal;
 import java.util.List;
@@ -18,10 +17,16 @@ import java.util.Optional;
 record LogValues(LogAnalysis log) {
     /** Returns the value of a metric that the analysis was asked for; empty if there is nothing to measure. */
     Optional<Measured> of(Metric metric) {
+        return Optional.ofNullable(log.runRequests)
+                .flatMap(run -> run.recorded(metric))
+                .or(() -> counted(metric));
+    }
+
+    private Optional<Measured> counted(Metric metric) {
         return group(metric)
                 .flatMap(group -> switch (metric.kind().source()) {
                     case LATENCIES -> latency(metric, group);
-                    case OUTAGES -> outage().filter(_ -> isOfAll(metric));
+                    case OUTAGES -> Optional.empty();
                     case RESPONSES -> throughput(metric, group);
                     default -> percentage(metric, group);
                 })
@@ -67,8 +72,8 @@ record LogValues(LogAnalysis log) {
                 .rivalOf(metric.f())
                 .map(rival -> "it omits the requests for " + rival + ": check the two thresholds separately")
                 .or(() -> log.duplicates.stream().findFirst())
-                .or(() -> Optional.ofNullable(log.measurement)
-                        .map(Measurement::doubt)
+                .or(() -> Optional.ofNullable(log.runRequests)
+                        .map(requests -> requests.run().doubt())
                         .filter(doubt -> !doubt.isEmpty()))
                 .or(() -> Optional.of("only the last run was checked: choose with --run")
                         .filter(_ -> log.runs.isAssumed()));
@@ -94,23 +99,8 @@ record LogValues(LogAnalysis log) {
         return Optional.of(value);
     }
 
-    private Optional<Measured> outage() {
-        return Optional.ofNullable(log.measuredRequests)
-                .map(Measurement.Requests::outage)
-                .filter(range -> !range.isEmpty())
-                .map(range -> new Measured(range.getFirst(), false)
-                        .including(
-                                BigDecimal.valueOf(range.getLast()),
-                                "no request saw the start or the end of an outage"));
-    }
-
     private Optional<Measured> throughput(Metric metric, RequestGroup group) {
-        Measurement run = log.measurement;
-        Measurement.Requests measured = log.measuredRequests;
-        if (run != null && measured != null && isOfAll(metric)) {
-            return MetricKind.ratio(measured.responses(), Timeline.SECOND, run.until() - run.from())
-                    .map(Measured::exactly);
-        } else if (!log.hasTimes) {
+        if (!log.hasTimes) {
             return Optional.empty();
         }
         long ok = group.counts().ok();
@@ -126,10 +116,6 @@ record LogValues(LogAnalysis log) {
 
     private Optional<Measured> percentage(Metric metric, RequestGroup group) {
         boolean isOfServers = metric.name().endsWith(LogThresholds.SERVER_ERRORS);
-        Measurement.Requests measured = log.measuredRequests;
-        if (measured != null && isOfAll(metric) && !isOfServers) {
-            return Percentages.of(metric.kind(), measured.counts(), measured.withUnsent());
-        }
         RequestCounts counts = isOfServers ? onlyServerErrors(group, metric.f()) : group.counts();
         return Percentages.of(metric.kind(), counts, counts)
                 .map(value -> withUncounted(value, metric, counts))
@@ -161,8 +147,8 @@ record LogValues(LogAnalysis log) {
         range = Percentages.orAsBadAs(
                 range, kind, worst, "the endpoint of " + Format.count(dropped, "dropped iteration") + " is unknown");
 
-        Measurement.Requests run = log.measuredRequests;
-        long lacking = run == null ? 0 : Math.max(0, run.withUnsent().due() - log.total.requests());
+        RunRequests run = log.runRequests;
+        long lacking = run == null ? 0 : Math.max(0, run.counted().withUnsent().due() - log.total.requests());
         worst = worst.plus(new RequestCounts(0, 0, 0, 0, lacking, 0, 0));
         range = Percentages.orAsBadAs(range, kind, worst, "the history lacks " + Format.count(lacking, "request"));
 

@@ -11,12 +11,9 @@ import dev.orrery.reports.log.RequestKind;
 import dev.orrery.reports.log.RequestReader;
 import dev.orrery.reports.log.RunSplitter;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.history.TimedHistory;
 import dev.orrery.sim.history.History;
-import dev.orrery.sim.history.Measurement;
-import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.Outages;
 import dev.orrery.sim.request.Request.Outcome;
@@ -28,7 +25,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
@@ -116,13 +112,7 @@ public final class RequestTable {
 
     /** The run's measurement of these requests; null unless they are from a run's history. */
     @Nullable
-    Measurement measurement;
-
-    /** The requests that this run counted for these clients. */
-    Measurement.@Nullable Requests measuredRequests;
-
-    /** The number of operations that the run completed, but that were removed from its history. */
-    long removed;
+    RunRequests runRequests;
 
     /** By request, the number of requests that its client in a run's closed loop would have sent while it waited. */
     final Map<Integer, Long> unsent = new LinkedHashMap<>();
@@ -227,45 +217,24 @@ public final class RequestTable {
     }
 
     /**
-     * Adds the operations of a history. If a run recorded it, these are the operations that the run measured.
+     * Adds the operations of a history.
      *
-     * @param zone the zone of their clients; empty for all clients
+     * @param measured the operations to add, if a run recorded the history; otherwise null
      */
-    void read(String name, TimedHistory recorded, String zone) {
+    void read(String name, TimedHistory recorded, @Nullable RunRequests measured) {
         History history = recorded.history();
-        Measurement run = history.measurement();
-        measurement = run;
-        measuredRequests = run == null ? null : run.zones().get(zone);
-        Map<Integer, Long> behind = measuredRequests == null ? Map.of() : measuredRequests.unsent();
-        Set<Integer> cancelled = new TreeSet<>(run == null ? List.of() : run.cancelled());
-        for (Operation operation : history.operations()) {
-            LoggedRequest request = LoggedRequest.of(operation);
-            if (run == null) {
-                add(request, request.start(), RequestEnd.of(request));
-            } else if (request.start() >= run.from()
-                    && request.start() < run.until()
-                    && !cancelled.contains(operation.index())
-                    && (zone.isEmpty() || zone.equals(history.zoneOf(operation.client())))) {
-                add(request, request.start(), RequestEnd.of(operation, run.timeout()));
-                Long requests = behind.get(operation.index());
-                if (requests != null) {
-                    unsent.put(size - 1, requests);
-                }
-            }
-        }
-        if (run != null) {
-            removed = run.removedFrom(history);
-            first = run.from();
-            until = run.until();
+        runRequests = measured;
+        if (measured == null) {
+            history.operations().stream()
+                    .map(LoggedRequest::of)
+                    .forEach(request -> add(request, request.start(), RequestEnd.of(request)));
+        } else {
+            measured.addTo(this, history);
+            first = measured.run().from();
+            until = measured.run().until();
         }
         last = Math.max(last, history.lastAt());
         endFile(LogSource.of(name, recorded), 0);
-    }
-
-    /** Returns the endpoint that a latency covers. In the history of a lock, all operations stand for the wait for the lock. */
-    String limitedEndpoint(Metric metric) {
-        String main = measurement == null ? "" : measurement.operation();
-        return !main.isEmpty() && metric.f().equals(Threshold.ALL_OPERATIONS) ? main : metric.f();
     }
 
     /** Adds requests that a reader has returned. */
@@ -302,7 +271,7 @@ public final class RequestTable {
                 : Math.min(successes.max(), Math.max(Outages.MIN_NANOS, medians * successes.median()));
     }
 
-    private void add(LoggedRequest request, long start, RequestEnd end) {
+    void add(LoggedRequest request, long start, RequestEnd end) {
         last = Math.max(last, start + Math.max(0, request.duration()));
         if (request.outcome() == Outcome.IN_PROGRESS && request.duration() == UNKNOWN) {
             open.add(request);

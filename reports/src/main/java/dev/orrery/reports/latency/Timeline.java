@@ -49,7 +49,7 @@ final class Timeline {
                 table.sources.stream().mapToLong(LogSource::resolution).max().orElseThrow();
         long tick = resolution == SECOND ? SECOND : 1;
         origin = Math.floorDiv(table.first(), tick) * tick;
-        shownOrigin = table.measurement == null ? 0 : origin;
+        shownOrigin = table.runRequests == null ? 0 : origin;
         long span = Math.max(1, (table.last() - origin + tick - 1) / tick) * tick;
         span = span == 1 ? resolution : span;
         // A small log gets fewer windows, so that each has enough requests for percentiles.

@@ -36,11 +36,17 @@ public record LimitResult(
     static LimitResult of(Threshold limit, List<RunFigures> runs, List<Seed> seeds) {
         ComparedMeasure miss =
                 RunFigures.failure(Kind.THRESHOLD, Breach.title(limit.metric().label(), limit.bound()));
-        List<Verdict> verdicts = runs.stream()
-                .map(run -> run.verdicts().getOrDefault(miss, Verdict.INCONCLUSIVE))
-                .toList();
-        List<Worst> all = IntStream.range(0, Limits.isObjective(limit) ? runs.size() : 0)
+        // As in a sweep, a hunt judges its limits only in the seeds that run the scenario as written.
+        List<Integer> judged = IntStream.range(0, runs.size())
+                .filter(i ->
+                        runs.get(i).verdicts().containsKey(miss) || !runs.get(i).isComplete())
                 .boxed()
+                .toList();
+        List<Verdict> verdicts = judged.stream()
+                .map(i -> runs.get(i).verdicts().getOrDefault(miss, Verdict.INCONCLUSIVE))
+                .toList();
+        List<Worst> all = judged.stream()
+                .filter(_ -> Limits.isObjective(limit))
                 .flatMap(i ->
                         runs.get(i).named(Limits.nameOf(limit)).map(value -> new Worst(value, seeds.get(i))).stream())
                 .toList();
@@ -59,7 +65,7 @@ public record LimitResult(
         return new LimitResult(
                 limit,
                 Collections.frequency(verdicts, Verdict.FAIL),
-                Collections.frequency(verdicts, Verdict.INCONCLUSIVE),
+                judged.isEmpty() ? runs.size() : Collections.frequency(verdicts, Verdict.INCONCLUSIVE),
                 worst.orElse(null));
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.time.Durations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,6 +156,22 @@ final class OneJudgeTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"0..3, pass", "1..3, inconclusive"})
+    void comparisonOfAHuntJudgesALimitInTheSameSeedsAsItsSweep(String seeds, String verdict) throws IOException {
+        String file = write("shop.yaml", SHOP + "hunt: true\nthresholds: {p50: < 1s}");
+
+        Outcome comparison = run("compare", file, "--seeds=" + seeds, "--set=network.latency=2ms", "--json");
+
+        assertEquals(
+                List.of(verdict, verdict), json(comparison).get("thresholds").findValuesAsString("verdict"));
+        assertEquals(
+                verdict,
+                json(run("sweep", file, "--seeds=" + seeds, "--json"))
+                        .get("verdict")
+                        .asString());
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"p99<1m", "read:failed<1%"})
     void truncatedHistoryCannotMeetALimitThatItsLostOperationsMayMiss(String limit) throws IOException {
         run("run", write("shop.yaml", SHOP), "--seed=1");
@@ -165,6 +182,59 @@ final class OneJudgeTest {
                 orrery("report", cut, "--threshold=" + limit, "--no-charts", "--out=" + folder.resolve("cut"));
 
         assertEquals(3, outcome.exitCode(), outcome::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"unavailable<1s, 1", "east:unavailable<1s, 1", "answered>=75%, 1", "p10<1m, 3", "west:unavailable<1s, 0"
+    })
+    void zoneWithoutOperationsInAHistoryIsStillJudged(String limit, int exitCode) throws IOException {
+        String scenario = SHOP.replace("2s", "4s")
+                + "warm-up: 1s\nfaults: [{partition: {target: {zone: east}}, at: 1200ms, for: 1500ms}]";
+        run("run", write("shop.yaml", scenario), "--seed=1");
+        // The first measured request is from the west, and the second is from the east.
+        String history = Files.readString(folder.resolve("out/shop/0x1/history.edn"));
+        String cut =
+                write("cut.edn", history.substring(0, history.lastIndexOf('{', history.indexOf(":time 1025000000,"))));
+
+        Outcome outcome =
+                orrery("report", cut, "--threshold=" + limit, "--no-charts", "--out=" + folder.resolve("cut"));
+
+        assertEquals(exitCode, outcome.exitCode(), outcome::toString);
+    }
+
+    @Test
+    void headlineOfALocksHistoryHasTheRunsRequestsAndWait() throws IOException {
+        String file = write(
+                "lock.yaml",
+                "name: lock\nsystem: central-lock\nduration: 5s\nworkload: {name: critical-section, rate: 10/s}\nthresholds: {p99: < 1m}");
+        JsonNode result = json(run("run", file, "--seed=1", "--json"));
+
+        String report = orrery(
+                        "report",
+                        folder.resolve("out/lock/0x1/history.edn").toString(),
+                        "--no-charts",
+                        "--out=" + folder.resolve("report"))
+                .out();
+
+        String p99 =
+                Durations.brief(Durations.parse(result.at("/thresholds/0/value").asString()));
+        assertTrue(
+                Pattern.compile("sequences +" + result.at("/requests/ok").asLong() + " ")
+                        .matcher(report)
+                        .find(),
+                report);
+        assertTrue(Pattern.compile("p99 +" + p99 + " \\(p50").matcher(report).find(), report);
+    }
+
+    @Test
+    void limitOnAPathWithoutItsMethodSuggestsTheEndpoint() throws IOException {
+        String log = write("log.csv", "start_ms,latency_ms,status,label\n0,5,200,GET /cart\n100,5,200,GET /card\n");
+
+        JsonNode limit = json(run("report", log, "--threshold=/cart:p99<1s", "--no-charts", "--json"))
+                .at("/thresholds/0");
+
+        assertEquals("inconclusive", limit.get("verdict").asString());
+        assertTrue(limit.get("value").asString().contains("GET /cart"), limit::toString);
     }
 
     @ParameterizedTest
