@@ -1,6 +1,7 @@
 package dev.orrery.scenarios.defaults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
@@ -12,6 +13,7 @@ import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.Nemesis;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.system.SystemHooks;
@@ -22,6 +24,7 @@ import java.util.Locale;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -93,6 +96,23 @@ final class FaultReachTest {
                 LongStream.range(0, 10)
                         .anyMatch(seed -> !run(scenario, seed).effectiveFaults().isEmpty()),
                 "seeds 0 to 9");
+    }
+
+    /** The servers exchange no messages after they have agreed. */
+    @Test
+    void idleNemesisDoesNotPileUpFaultsAtTheEnd() {
+        Scenario scenario = DefaultsTest.valid(text("paxos-synod") + "nemesis: {profile: network, intensity: 80%}");
+
+        List<ExecutedFault> faults =
+                run(scenario, 1).measured().played().faults().executed();
+
+        assertFalse(faults.isEmpty(), "seed 1");
+        assertEquals(
+                0,
+                faults.stream()
+                        .filter(fault -> fault.at() > 3_999_000_000L && fault.at() < 4_000_000_000L)
+                        .count(),
+                "seed 1");
     }
 
     @ParameterizedTest

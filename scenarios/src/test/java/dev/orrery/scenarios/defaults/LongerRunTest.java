@@ -1,11 +1,14 @@
 package dev.orrery.scenarios.defaults;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.Metric;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
-import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.result.Measured;
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
@@ -17,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A longer run, with the same limits and {@code until}, gives the same values and verdicts, however late a fault starts. */
@@ -58,21 +62,42 @@ final class LongerRunTest {
         return Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(seed), RunOptions.LEAN);
     }
 
-    private static List<String> verdicts(RunResult result) {
-        return result.thresholds().stream()
-                .map(limit -> limit.limit() + ": " + limit.value() + " " + limit.verdict())
+    private static List<String> verdicts(FinishedRun run, boolean hidesOutage) {
+        return run.result().thresholds().stream()
+                .map(limit -> limit.limit() + ": "
+                        + (hidesOutage && limit.name().startsWith("unavailable") ? "" : limit.value()) + " "
+                        + limit.verdict())
                 .toList();
+    }
+
+    private static Measured outage(FinishedRun run) {
+        Metric limited = run.executedScenario().thresholds().getLast().metric();
+        return run.measured().metrics().measured(limited).orElseThrow();
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     void longerRunGivesTheSameValuesAndVerdicts(long seed) {
-        RunResult run = run(seed, DURATION_MILLIS, "").result();
-        RunResult longer = run(seed, DURATION_MILLIS + 32_000, ", until: " + DURATION_MILLIS + "ms")
-                .result();
+        FinishedRun run = run(seed, DURATION_MILLIS, "");
+        FinishedRun longer = run(seed, DURATION_MILLIS + 32_000, ", until: " + DURATION_MILLIS + "ms");
 
-        assertEquals(LIMITS.size(), run.thresholds().size());
-        assertEquals(verdicts(longer), verdicts(run), "seed " + seed + "\n" + lateFault(seed));
+        String context = "seed " + seed + "\n" + lateFault(seed);
+        // An outage that lasts as long as the faults go on has only a lower bound.
+        boolean isEndless = outage(run).highest().equals(Measured.UNBOUNDED);
+        assertEquals(LIMITS.size(), run.result().thresholds().size());
+        assertEquals(verdicts(longer, isEndless), verdicts(run, isEndless), context);
+        assertTrue(outage(run).nanos() <= outage(longer).nanos(), context);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"< 10s, FAIL", "< 2m, FAIL", "> 2m, PASS"})
+    void outageThatLastsAsLongAsItsFaultsIsALowerBoundBeyondItsLimit(String limit, Verdict verdict) {
+        String text = lateFault(267) + "duration: 6s\nthresholds: {unavailable: '" + limit + "'}";
+
+        FinishedRun run = Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(267), RunOptions.LEAN);
+
+        assertEquals(verdict, run.result().thresholds().getFirst().verdict(), "seed 267");
+        assertTrue(outage(run).atLeast(), "seed 267");
     }
 
     @ParameterizedTest

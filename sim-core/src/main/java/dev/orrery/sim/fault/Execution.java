@@ -49,7 +49,7 @@ final class Execution {
             @Nullable BudgetCheck budget,
             long key,
             @Nullable FaultOutcome outcome) {
-        if (!context.admitsFaults()) {
+        if (!context.admitFault()) {
             return;
         }
         long now = context.simulation.now();

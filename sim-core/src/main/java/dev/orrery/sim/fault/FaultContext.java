@@ -25,6 +25,7 @@ final class FaultContext {
     private final Map<NodeId, ActiveFaults> active = new TreeMap<>();
     private boolean healed;
     private boolean isSettling;
+    private long withheldAt = Long.MAX_VALUE;
 
     /** The virtual time from which the times in the plan count, in nanoseconds. */
     long origin;
@@ -79,12 +80,22 @@ final class FaultContext {
         healed = true;
     }
 
-    /** Returns whether a new fault may begin, which ends with the heal or when the run settles. */
-    boolean admitsFaults() {
+    /** Returns whether a fault that is due now may start, which ends with the heal or when the run settles. */
+    boolean admitFault() {
+        if (isSettling && !healed) {
+            withheldAt = Math.min(withheldAt, simulation.now());
+        }
         return !healed && !isSettling;
     }
 
-    void settle() {
+    /** Starts to settle, and returns whether faults could start until now. */
+    boolean settle() {
+        boolean hadFaults = !healed && !isSettling;
         isSettling = true;
+        return hadFaults;
+    }
+
+    long withheldAt() {
+        return withheldAt;
     }
 }

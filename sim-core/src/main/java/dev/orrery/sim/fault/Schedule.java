@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The schedule that decides when each planned or random fault starts. {@link Execution} then carries the fault out. */
 final class Schedule {
+    /** In the last of this many parts of a test, a fault would meet too few requests to make up for the idle faults before it. */
+    private static final int LAST_PART = 20;
+
     /** Delay in nanoseconds from a report to the fault that it triggers: the handler that reported finishes first. */
     private static final long TRIGGER_DELAY = 1;
 
@@ -61,7 +64,7 @@ final class Schedule {
     }
 
     private void repeat(PlannedFault planned, Timing.Every every, long key, long before, FaultOutcome outcome) {
-        if (!context.admitsFaults()) {
+        if (!context.admitFault()) {
             return;
         }
         long occurrence = Draws.occurrence(key, before);
@@ -88,7 +91,7 @@ final class Schedule {
     }
 
     private void nextEpisode(Nemesis nemesis, NemesisScript script, BudgetCheck budget, long deadline) {
-        if (!context.admitsFaults()) {
+        if (!context.admitFault()) {
             return;
         }
         boolean isOwed = owesFault(deadline);
@@ -121,6 +124,7 @@ final class Schedule {
 
     private boolean owesFault(long deadline) {
         boolean isIdle = execution.firstRandomAt < simulation.now()
+                && deadline - simulation.now() > (deadline - context.origin) / LAST_PART
                 && execution.random().stream().noneMatch(Occurrence::hasTouched);
         return simulation.now() < deadline && (execution.firstRandomAt >= deadline || isIdle);
     }
@@ -225,12 +229,11 @@ final class Schedule {
         }
 
         private void reported(Trigger.Source source, NodeId node, String name, String field, long value) {
-            if (!context.admitsFaults()) {
-                return;
-            }
             for (int i = 0; i < waiting.size(); i++) {
                 Waiting each = waiting.get(i);
-                if (each.fired < each.trigger.times() && each.trigger.matches(source, name, field, value)) {
+                if (each.fired < each.trigger.times()
+                        && each.trigger.matches(source, name, field, value)
+                        && context.admitFault()) {
                     fire(each, context.roster.principal(node));
                 }
             }

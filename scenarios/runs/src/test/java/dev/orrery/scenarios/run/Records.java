@@ -144,6 +144,7 @@ final class Records {
                         FaultPlan.NONE,
                         List.of(),
                         true,
+                        Long.MAX_VALUE,
                         Map.of()),
                 new RoleRecord(new RoleTerms(), notes, new ReportKeeper(), true),
                 new SystemRecord(

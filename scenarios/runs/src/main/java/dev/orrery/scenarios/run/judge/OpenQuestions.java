@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /** The checks and thresholds that cannot decide yet, and for which a run has to continue. */
 public final class OpenQuestions {
-    /** The time after its duration in which a run follows a limited value under the same faults. */
+    /** The time after its duration in which a run follows a limited value under the same faults, although its verdict is known. */
     private static final long FOLLOWED_NANOS = 30_000_000_000L;
 
     private static final List<String> LEASES = List.of("lease", "ttl");
@@ -40,11 +40,14 @@ public final class OpenQuestions {
                         || unfinished.stream().anyMatch(limit -> !limit.expectsHarm()))) {
             return Continuation.RUN_ON;
         }
-        boolean isOpen = unfinished.stream()
-                        .anyMatch(limit ->
-                                ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE)
-                || (hasWorked && hasOpenCheck(run));
-        return isOpen && !RecoveryTime.of(played).isLongOver() ? Continuation.SETTLING : Continuation.NONE;
+        boolean hasOpenLimit = unfinished.stream()
+                .anyMatch(limit -> ThresholdCheck.of(limit, run).threshold().verdict() == Verdict.INCONCLUSIVE);
+        if (!(hasOpenLimit || (hasWorked && hasOpenCheck(run)))
+                || RecoveryTime.of(played).isLongOver()) {
+            return Continuation.NONE;
+        }
+        // Settling could end an outage before it reaches its limit.
+        return hasOpenLimit ? Continuation.RUN_ON : Continuation.SETTLING;
     }
 
     /** Returns whether a fault outlasts the duration, and the requests are yet to show that the system works since its last change. */

@@ -114,15 +114,21 @@ public final class RequestOutages {
                 : seen.including(BigDecimal.valueOf(possible), sampled);
     }
 
-    /** Returns the length of an outage. It is a lower bound if no response followed, or if much of it may have fallen between two requests. */
+    /**
+     * Returns the length of an outage. It is a lower bound if no response followed while the faults went on, or if much of it may have
+     * fallen between two requests.
+     */
     Measured measured(Outage outage) {
         return new Measured(
-                outage.length(), !outage.answered() || isUncertain(outage.length(), possibleLength(outage)));
+                outage.length(),
+                !outage.answered()
+                        || outlastsTheFaults(outage)
+                        || isUncertain(outage.length(), possibleLength(outage)));
     }
 
     /** Returns whether the longest outage is only a lower bound. */
     public boolean isLongestOpen() {
-        return isUnfinished() || isUncertain(longest(), longestPossible());
+        return isUnfinished() || isCutShort() || isUncertain(longest(), longestPossible());
     }
 
     /** Returns the outage in which the whole run ends, if it is unusually long, or requests have kept failing in it. */
@@ -143,6 +149,15 @@ public final class RequestOutages {
     /** Returns whether the {@link #finalOutage} started in the measured period. */
     boolean isUnfinished() {
         return endsUnanswered() && finalOutage().isPresent();
+    }
+
+    /** Returns whether an outage of the measured period may have ended only because the run settled. */
+    boolean isCutShort() {
+        return all().stream().anyMatch(this::outlastsTheFaults);
+    }
+
+    private boolean outlastsTheFaults(Outage outage) {
+        return outage.to() > played.faults().withheldAt();
     }
 
     /** Returns the requests that waited during an outage, and failed or took long enough to have recorded waits. */

@@ -31,6 +31,7 @@ public record FaultRecord(
         FaultPlan executedPlan,
         List<Fault> written,
         boolean hasSoundMajority,
+        long withheldAt,
         Map<String, String> principals) {
     /** Copies the state of an injector, given whether all faults have had their time. */
     static FaultRecord of(FaultInjector faults, boolean isComplete, List<NodeId> clients) {
@@ -50,6 +51,7 @@ public record FaultRecord(
                 faults.executedPlan(),
                 faults.written(),
                 faults.hasSoundMajority(),
+                faults.withheldAt(),
                 principals);
     }
 
