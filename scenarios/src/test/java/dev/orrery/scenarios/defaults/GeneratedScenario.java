@@ -94,8 +94,10 @@ record GeneratedScenario(long seed, String text) {
         int recovery = SystemHooks.of(system).hasResource() || workload.equals("watchers") ? 35 : 5;
         return "system: {name: " + system.name()
                 + (keepsDefaults || isTame ? "" : ", servers: " + (1 + random.below(5)))
-                + (keepsDefaults ? "" : options(system, isTame, random)) + "}\n"
+                + options(system, workload, keepsDefaults, isTame, random) + "}\n"
                 + "workload: {name: " + workload + ", clients: " + (2 + random.below(4)) + load
+                // By default, a client waits for the proxy's timeout of a minute, which outlasts the heal's bound.
+                + (isTame && workload.equals("requests") ? ", timeout: 1s" : "")
                 + (isTame || random.below(2) == 0 ? "" : ", driver: {" + pick(random, DRIVERS) + "}") + "}\n"
                 + "warm-up: 1s\nfaults: " + faults + "\n"
                 + (isTame
@@ -104,9 +106,14 @@ record GeneratedScenario(long seed, String text) {
                         : "duration: 10s\nthresholds: {answered: '>= 90%', op-latency.p99: '< 500ms'}\n");
     }
 
-    private static String options(SystemProvider system, boolean isTame, RandomStream random) {
+    private static String options(
+            SystemProvider system, String workload, boolean keepsDefaults, boolean isTame, RandomStream random) {
         List<String> options = new ArrayList<>();
-        for (Option<?> option : system.options()) {
+        // A leader works until it notices that its lease has expired.
+        if (isTame && workload.equals("leader-election")) {
+            options.add("checks-lease: true");
+        }
+        for (Option<?> option : keepsDefaults ? List.<Option<?>>of() : system.options()) {
             List<String> values = new ArrayList<>(option.variations());
             if (!isTame && option.form() instanceof Option.Form.Flag) {
                 values.addAll(List.of("true", "false"));

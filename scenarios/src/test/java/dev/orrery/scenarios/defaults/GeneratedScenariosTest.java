@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.folder.Fingerprint;
+import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.CheckVerdict;
@@ -191,7 +193,17 @@ final class GeneratedScenariosTest {
                         "]\nduration",
                         ", {kill: {}, when: {role: "
                                 + scenario.system().provider().roles().get(0) + ", after: 1h}}]\nduration");
-        assertTrue(hasSameHistory(run(DefaultsTest.valid(text), RunOptions.LEAN)), "idle fault");
+        // The default timeout depends on the limits.
+        Scenario idle = DefaultsTest.valid(
+                text, "workload.timeout=" + Durations.format(scenario.workload().timeout()));
+        assertIterableEquals(measured(run), measured(run(idle, RunOptions.LEAN)), "idle fault");
+    }
+
+    /** Returns the operations that ended within the duration. Limits decide how long a run continues after it. */
+    private List<Operation> measured(FinishedRun which) {
+        return which.history().operations().stream()
+                .filter(each -> each.completedAt() != Operation.NEVER && each.completedAt() <= scenario.duration())
+                .toList();
     }
 
     private void sweepEqualsTheRun() throws Exception {
@@ -257,7 +269,8 @@ final class GeneratedScenariosTest {
                 .map(time -> duration.matcher(time)
                         .replaceAll(match -> Durations.format(factor * Durations.parse(match.group()))))
                 .filter(time -> DefaultsTest.read(text, time).errors().stream()
-                        .noneMatch(error -> error.message().contains("' needs '")))
+                        .noneMatch(error -> error.code() == ProblemCode.NEEDS_ANOTHER_KEY
+                                || error.message().contains("' needs '")))
                 .toArray(String[]::new);
         return run(DefaultsTest.valid(text, scaled), RunOptions.LEAN).requests().ledger().due().stream()
                 .filter(Request::succeeded)
@@ -331,7 +344,7 @@ final class GeneratedScenariosTest {
                 elastic.requests().ledger().due().stream().allMatch(request -> request.sentAt() == request.dueAt()),
                 "sent when due");
         if (generated.isTame()) {
-            assertEquals(Verdict.PASS, elastic.result().outcome().verdict(), "without clients");
+            assertEquals(Verdict.PASS, elastic.result().amongSeeds(), "without clients");
             assertEquals(meanAnswered("11"), meanAnswered("null"), 4, "answered with ample clients");
         }
     }

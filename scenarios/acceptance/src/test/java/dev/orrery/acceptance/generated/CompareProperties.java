@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.acceptance.generated.Workspace.Result;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.defaults.WidenedScenario;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.Breach;
 import dev.orrery.scenarios.result.LatencyFigures;
+import dev.orrery.scenarios.result.Measured;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
+import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
@@ -27,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.function.Executable;
 import tools.jackson.databind.JsonNode;
@@ -94,8 +96,11 @@ final class CompareProperties {
                     && metric.path("seeds").asInt() == SEEDS) {
                 String p99 = (metric.path("variantAtLeast").asBoolean(false) ? " >=" : " ")
                         + Durations.brief(Math.round(metric.path("variant").asDouble()));
-                assertContains(swapped.out(), p99);
                 assertContains(swapped.page("report.html"), p99);
+                // With limits, the terminal shows their worst seeds instead of the means.
+                if (space.scenario.thresholds().isEmpty()) {
+                    assertContains(swapped.out(), p99);
+                }
             }
         }
     }
@@ -121,10 +126,10 @@ final class CompareProperties {
     }
 
     private void agreesWithTheRuns() throws IOException {
-        List<RunResult> runs = LongStream.range(0, SEEDS)
-                .mapToObj(seed -> Runs.run(Subject.of(space.scenario, ""), new Seed(seed), RunOptions.DEFAULT)
-                        .result())
+        List<FinishedRun> finished = LongStream.range(0, SEEDS)
+                .mapToObj(seed -> Runs.run(Subject.of(space.scenario, ""), new Seed(seed), RunOptions.DEFAULT))
                 .toList();
+        List<RunResult> runs = finished.stream().map(FinishedRun::result).toList();
         JsonNode first = pair.json().at("/failures/0");
         assertEquals(
                 runs.stream()
@@ -147,11 +152,17 @@ final class CompareProperties {
         if (runs.stream().flatMap(run -> Breach.in(run).stream()).noneMatch(Breach::isCheck)) {
             List<Long> values = new ArrayList<>();
             boolean isBound = false;
-            for (RunResult run : runs) {
-                Optional<Long> p99 = run.requests().latency(LatencyFigures.ALL).map(LatencyFigures::p99);
-                p99.ifPresent(values::add);
-                isBound |= p99.isPresent()
-                        && run.impact().latency(LatencyFigures.ALL, p99.get()).atLeast();
+            for (FinishedRun run : finished) {
+                run.result()
+                        .requests()
+                        .latency(LatencyFigures.ALL)
+                        .map(LatencyFigures::p99)
+                        .ifPresent(values::add);
+                isBound |= run.requests()
+                        .latencies(Threshold.ALL_OPERATIONS)
+                        .percentile(0.99)
+                        .filter(Measured::atLeast)
+                        .isPresent();
             }
             for (JsonNode metric : result.path("measures")) {
                 if (metric.path("name").asString().equals("op-latency.p99")

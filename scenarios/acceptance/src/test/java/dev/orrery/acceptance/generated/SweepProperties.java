@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -84,6 +85,17 @@ final class SweepProperties {
     static boolean failsUnexpectedly(JsonNode run) {
         return run.path("verdict").asString().equals("fail")
                 && !run.path("expected").asBoolean();
+    }
+
+    /** Returns whether a run is inconclusive among other seeds too, which can exercise the faults, checks and limits that it omitted. */
+    private static boolean staysInconclusive(JsonNode run) {
+        return run.path("verdict").asString().equals("inconclusive")
+                && (run.at("/operations/ok").asLong(0) == 0
+                        || Stream.of("checks", "thresholds")
+                                .flatMap(list -> run.path(list).valueStream())
+                                .anyMatch(
+                                        each -> !each.path("verdict").asString().equals("pass")
+                                                && !each.hasNonNull("notExercised")));
     }
 
     /** Returns the exit codes that the first seeds allow. */
@@ -198,7 +210,12 @@ final class SweepProperties {
                 summary.at("/requests/ok").asLong(0),
                 "ok");
         for (String output : List.of(whole.out(), whole.page("sweep/.*/report.html"))) {
-            assertContains(output, count(runs, "fail") + " failed, " + count(runs, "inconclusive") + " inconclusive");
+            assertContains(
+                    output,
+                    count(runs, "fail") + " failed, "
+                            + runs.stream()
+                                    .filter(SweepProperties::staysInconclusive)
+                                    .count() + " inconclusive");
             for (JsonNode threshold : summary.path("thresholds")) {
                 String name = threshold.path("name").asString();
                 String run = space.run(
