@@ -67,9 +67,7 @@ record RunRequests(Measurement run, String zone, long removed) {
         return Optional.of(counted().outage())
                 .filter(range -> !range.isEmpty())
                 .map(range -> new Measured(range.getFirst(), false)
-                        .including(
-                                BigDecimal.valueOf(range.getLast()),
-                                "no request saw the start or the end of an outage"));
+                        .including(BigDecimal.valueOf(range.getLast()), "the run saw only a part of an outage"));
     }
 
     /** Returns the highest number of these requests that are not among the history's finished operations. */

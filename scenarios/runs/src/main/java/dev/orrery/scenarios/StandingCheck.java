@@ -50,7 +50,7 @@ public enum StandingCheck {
                     + " leader. If it does not work after 'duration', no further fault starts, the servers that the nemesis killed restart, and"
                     + " the run continues. The system gets 30s after its last fault, or 'duration', or four times the longest duration in its"
                     + " options, whichever is longest. It then fails. It is inconclusive if a fault remains, such as a permanent kill, a corrupted"
-                    + " disk or a clock jump, or if the run has grown to five times its events plus 500,000. A threshold can allow such an"
+                    + " disk or a clock jump, or if settling has added four times the run's events plus 500,000. A threshold can allow such an"
                     + " end, such as unavailable: \">= 0s\". It is reported only if it does not pass. A hunt relies on its other seeds."),
 
     /** Runs always, and is reported only if it fails. */

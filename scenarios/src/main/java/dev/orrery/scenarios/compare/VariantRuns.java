@@ -62,9 +62,10 @@ record VariantRuns(Variant variant, List<RunFigures> runs, List<LimitResult> lim
     /** Returns the verdict of all runs. Each fault, check and threshold must take place in some run, unless an expected failure occurred. */
     Verdict verdict() {
         boolean showsFailure = runs.stream().anyMatch(run -> run.verdicts().containsValue(Verdict.FAIL));
+        boolean omitsSomething = !findings().omitted(runs.size()).isEmpty()
+                || limits.stream().anyMatch(limit -> limit.verdict() == Verdict.INCONCLUSIVE);
         return Verdict.worst(runs.stream().map(RunFigures::verdict))
-                .inDoubtIf(runs.isEmpty()
-                        || (!showsFailure && !findings().omitted(runs.size()).isEmpty()));
+                .inDoubtIf(runs.isEmpty() || (!showsFailure && omitsSomething));
     }
 
     private FaultWarnings findings() {

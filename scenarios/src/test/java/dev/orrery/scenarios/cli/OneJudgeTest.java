@@ -164,11 +164,7 @@ final class OneJudgeTest {
 
         assertEquals(
                 List.of(verdict, verdict), json(comparison).get("thresholds").findValuesAsString("verdict"));
-        assertEquals(
-                verdict,
-                json(run("sweep", file, "--seeds=" + seeds, "--json"))
-                        .get("verdict")
-                        .asString());
+        assertEquals(run("sweep", file, "--seeds=" + seeds).exitCode(), comparison.exitCode(), comparison::toString);
     }
 
     @ParameterizedTest

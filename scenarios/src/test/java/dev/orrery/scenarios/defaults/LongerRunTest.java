@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -98,6 +99,25 @@ final class LongerRunTest {
 
         assertEquals(verdict, run.result().thresholds().getFirst().verdict(), "seed 267");
         assertTrue(outage(run).atLeast(), "seed 267");
+    }
+
+    /** A retry storm keeps the system down, and the repeated pause keeps the limit open. */
+    @Test
+    @Tag("long")
+    void undecidedLimitDoesNotHideAFailedCheck() {
+        String text = """
+                system: {name: raft-kv, nodes: 3}
+                duration: 6s
+                cpu: {cores: 1, service-time: 2ms}
+                workload: {name: register, rate: 110/s, timeout: 1s, driver: {attempt-timeout: 100ms}}
+                faults: [{pause: [n1, n2, n3], at: 2s, for: 2s}, {pause: n1, every: 5s, for: 100ms}]
+                checks: [election-safety]
+                thresholds: {unavailable: '< 10m'}
+                """;
+
+        FinishedRun run = Runs.run(Subject.of(DefaultsTest.valid(text), text), new Seed(1), RunOptions.LEAN);
+
+        assertEquals(Verdict.FAIL, run.result().outcome().verdict(), "seed 1");
     }
 
     @ParameterizedTest

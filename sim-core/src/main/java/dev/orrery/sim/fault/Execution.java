@@ -162,6 +162,7 @@ final class Execution {
     void restartVictims() {
         for (Occurrence occurrence : random) {
             if (occurrence.fault.action() instanceof ProcessFault.Shutdown kill && kill.restartAfter() == null) {
+                context.withhold();
                 // The events of this instant have run, and an executed plan can restart a node only before them.
                 occurrence.later(1, () -> {
                     occurrence.nodes.stream()

@@ -83,7 +83,7 @@ final class FaultContext {
     /** Returns whether a fault that is due now may start, which ends with the heal or when the run settles. */
     boolean admitFault() {
         if (isSettling && !healed) {
-            withheldAt = Math.min(withheldAt, simulation.now());
+            withhold();
         }
         return !healed && !isSettling;
     }
@@ -93,6 +93,11 @@ final class FaultContext {
         boolean hadFaults = !healed && !isSettling;
         isSettling = true;
         return hadFaults;
+    }
+
+    /** Records that settling has changed the faults now. */
+    void withhold() {
+        withheldAt = Math.min(withheldAt, simulation.now());
     }
 
     long withheldAt() {

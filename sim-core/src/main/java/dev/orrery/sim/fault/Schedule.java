@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The schedule that decides when each planned or random fault starts. {@link Execution} then carries the fault out. */
 final class Schedule {
-    /** In the last of this many parts of a test, a fault would meet too few requests to make up for the idle faults before it. */
+    /** A nemesis stops replacing its idle faults in the last 1/20 of a test, where a new fault would meet too few requests. */
     private static final int LAST_PART = 20;
 
     /** Delay in nanoseconds from a report to the fault that it triggers: the handler that reported finishes first. */
