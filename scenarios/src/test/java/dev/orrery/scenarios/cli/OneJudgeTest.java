@@ -156,7 +156,7 @@ final class OneJudgeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0..3, pass", "1..3, inconclusive"})
+    @CsvSource({"0..1, pass", "3..5, inconclusive"})
     void comparisonOfAHuntJudgesALimitInTheSameSeedsAsItsSweep(String seeds, String verdict) throws IOException {
         String file = write("shop.yaml", SHOP + "hunt: true\nthresholds: {p50: < 1s}");
 

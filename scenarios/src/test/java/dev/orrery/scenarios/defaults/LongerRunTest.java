@@ -84,7 +84,7 @@ final class LongerRunTest {
 
         String context = "seed " + seed + "\n" + lateFault(seed);
         // An outage that lasts as long as the faults go on has only a lower bound.
-        boolean isEndless = outage(run).highest().equals(Measured.UNBOUNDED);
+        boolean isEndless = outage(run).highest().compareTo(Measured.UNBOUNDED) == 0;
         assertEquals(LIMITS.size(), run.result().thresholds().size());
         assertEquals(verdicts(longer, isEndless), verdicts(run, isEndless), context);
         assertTrue(outage(run).nanos() <= outage(longer).nanos(), context);

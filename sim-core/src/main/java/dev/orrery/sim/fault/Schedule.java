@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The schedule that decides when each planned or random fault starts. {@link Execution} then carries the fault out. */
 final class Schedule {
-    /** A nemesis stops replacing its idle faults in the last 1/20 of a test, where a new fault would meet too few requests. */
-    private static final int LAST_PART = 20;
-
     /** Delay in nanoseconds from a report to the fault that it triggers: the handler that reported finishes first. */
     private static final long TRIGGER_DELAY = 1;
 
@@ -124,7 +121,6 @@ final class Schedule {
 
     private boolean owesFault(long deadline) {
         boolean isIdle = execution.firstRandomAt < simulation.now()
-                && deadline - simulation.now() > (deadline - context.origin) / LAST_PART
                 && execution.random().stream().noneMatch(Occurrence::hasTouched);
         return simulation.now() < deadline && (execution.firstRandomAt >= deadline || isIdle);
     }
