@@ -6,12 +6,13 @@ import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Ring;
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.mutant.Mutants;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The planted bugs of the store. */
-public final class DynamoMutants {
+public final class DynamoMutants implements MutantProvider {
     private static final String LOST = "no-lost-writes";
     private static final String COPIES = "replicas-durable";
 
@@ -74,7 +75,10 @@ public final class DynamoMutants {
                             LOST,
                             AnswersOtherViews::new)));
 
-    private DynamoMutants() {}
+    @Override
+    public Mutants<?> mutants() {
+        return ALL;
+    }
 
     /** S01: other servers store an acknowledged write in place of the owners, and no read reaches them. */
     private static final class WritesElsewhere extends DynamoRules {

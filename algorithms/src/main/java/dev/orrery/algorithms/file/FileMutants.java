@@ -1,13 +1,14 @@
 package dev.orrery.algorithms.file;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.mutant.RaftMutants;
 import java.util.List;
 
 /** The planted bugs of the file system. */
-public final class FileMutants {
+public final class FileMutants implements MutantProvider {
     private static final String LINEARIZABLE = "linearizable";
     private static final String NO_LOST_FILE = "no-lost-file";
 
@@ -202,5 +203,8 @@ public final class FileMutants {
                                 }
                             })));
 
-    private FileMutants() {}
+    @Override
+    public Mutants<?> mutants() {
+        return ALL;
+    }
 }

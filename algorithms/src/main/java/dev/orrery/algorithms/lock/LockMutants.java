@@ -1,12 +1,13 @@
 package dev.orrery.algorithms.lock;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.sim.node.Clock;
 import java.util.List;
 
 /** The planted bugs of the locks. */
-public final class LockMutants {
+public final class LockMutants implements MutantProvider {
     private static final String KLEPPMANN = "Kleppmann, How to do distributed locking, 2016";
     private static final String REDIS = "Redis documentation, Distributed Locks with Redis";
 
@@ -81,7 +82,10 @@ public final class LockMutants {
                             "lease-kept",
                             CountsOnlyItsOwnRenewals::new)));
 
-    private LockMutants() {}
+    @Override
+    public Mutants<?> mutants() {
+        return ALL;
+    }
 
     /** Returns the rules of clients that never look at their lease, as many programs do. */
     public static LockRules unchecked() {

@@ -1,6 +1,7 @@
 package dev.orrery.algorithms.paxos;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.sim.node.NodeId;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The planted bugs of Paxos. */
-public final class PaxosMutants {
+public final class PaxosMutants implements MutantProvider {
     /** All planted bugs, ordered by code. */
     public static final Mutants<PaxosRules> ALL = new Mutants<>(
             PaxosRules::new,
@@ -45,7 +46,10 @@ public final class PaxosMutants {
                             "replicas-catch-up",
                             ForgoesMissedValues::new)));
 
-    private PaxosMutants() {}
+    @Override
+    public Mutants<?> mutants() {
+        return ALL;
+    }
 
     private static Mutant<PaxosRules> mutant(
             String code, String description, String source, Supplier<PaxosRules> rules) {

@@ -6,9 +6,9 @@ import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Line;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.plot.LinePlot.Stroke;
-import dev.orrery.scenarios.explain.FailureProbability;
 import dev.orrery.scenarios.folder.Insight.Shrunk;
 import dev.orrery.scenarios.folder.Insight.Size;
+import dev.orrery.scenarios.result.FailureProbability;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,10 +1,10 @@
 package dev.orrery.reports.sharing;
 
 import dev.orrery.scenarios.Secrets;
-import dev.orrery.scenarios.explain.FailureProbability;
 import dev.orrery.scenarios.folder.Insight;
 import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.result.FailureProbability;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.run.NodeLog;

@@ -2,7 +2,6 @@ package dev.orrery.reports.wording;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.MetricKind;
-import dev.orrery.scenarios.corpus.CaseReplay;
 import dev.orrery.scenarios.result.AttemptFigures;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan;
@@ -119,19 +118,6 @@ public final class RunWording {
         return Format.count(counts.ok()) + " ok"
                 + (counts.fail() > 0 ? separator + Format.count(counts.fail()) + " failed" : "")
                 + (unknown > 0 ? separator + Format.count(unknown) + " unknown" : "");
-    }
-
-    /** Returns the state of a saved case in which a check failed. */
-    public static String savedCase(CaseReplay.Outcome outcome, String check) {
-        return switch (outcome) {
-            case STILL_FAILS -> "still fails " + check + ", with the same digest";
-            case STILL_FAILS_WITH_OTHER_EVENTS -> "still fails " + check + ", but some events are different";
-            case STILL_FAILS_IN_A_SIMILAR_RUN -> "still fails " + check + " in a similar run";
-            case FAILS_DIFFERENTLY -> "still fails";
-            case FIXED -> "no longer fails " + check;
-            case WEAK_EVIDENCE -> "passes " + check + ", but the evidence of a fix is weak";
-            case NO_LONGER_APPLIES -> "no longer applies";
-        };
     }
 
     /** Returns a suffix that says which requests were measured; empty if all were. */

@@ -9,7 +9,7 @@ import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
-import dev.orrery.scenarios.folder.TracedRun;
+import dev.orrery.scenarios.replay.TracedRun;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.NodeOutput;

@@ -1,4 +1,4 @@
-/** Pages for a web browser: opening, serving and capturing them, and the files of the playground. */
+/** Pages for a web browser: opening, serving and capturing them. */
 @NullMarked
 package dev.orrery.scenarios.browser;
 

@@ -4,6 +4,7 @@ import dev.orrery.algorithms.dynamo.DynamoMutants;
 import dev.orrery.algorithms.file.FileMutants;
 import dev.orrery.algorithms.lock.LockMutants;
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.paxos.PaxosMutants;
 import dev.orrery.algorithms.raft.mutant.RaftMutants;
 import dev.orrery.algorithms.transaction.db.DbMutants;
@@ -14,28 +15,31 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A family of algorithms with planted bugs, and the scenarios of its campaign. */
+@SuppressWarnings("ImmutableEnumChecker") // A provider has no state.
 public enum MutantFamily {
     /** Raft. */
-    RAFT("campaign/raft-", "Raft"),
+    RAFT("campaign/raft-", "Raft", new RaftMutants()),
     /** Paxos. */
-    PAXOS("campaign/paxos-", "Paxos and Multi-Paxos"),
+    PAXOS("campaign/paxos-", "Paxos and Multi-Paxos", new PaxosMutants()),
     /** Locks. */
-    LOCK("campaign/lock-", "Locks"),
+    LOCK("campaign/lock-", "Locks", new LockMutants()),
     /** The key-value store with consistent hashing. */
-    STORAGE("campaign/storage-", "Dynamo"),
+    STORAGE("campaign/storage-", "Dynamo", new DynamoMutants()),
     /** The database on locks. */
-    LOCK_DB("campaign/db-", "Database on locks"),
+    LOCK_DB("campaign/db-", "Database on locks", new DbMutants()),
     /** Transactions on consensus, ordered by timestamps. */
-    RAFT_TXN("campaign/txn-", "Transactions on consensus"),
+    RAFT_TXN("campaign/txn-", "Transactions on consensus", new TimestampMutants()),
     /** The distributed file system. */
-    FILE("campaign/file-", "File system");
+    FILE("campaign/file-", "File system", new FileMutants());
 
     private final String prefix;
     private final String title;
+    private final MutantProvider provider;
 
-    MutantFamily(String prefix, String title) {
+    MutantFamily(String prefix, String title, MutantProvider provider) {
         this.prefix = prefix;
         this.title = title;
+        this.provider = provider;
     }
 
     /** Returns the name for headings. */
@@ -45,15 +49,7 @@ public enum MutantFamily {
 
     /** Returns the planted bugs, in order. */
     public List<? extends Mutant<?>> mutants() {
-        return switch (this) {
-            case RAFT -> RaftMutants.ALL.all();
-            case PAXOS -> PaxosMutants.ALL.all();
-            case LOCK -> LockMutants.ALL.all();
-            case STORAGE -> DynamoMutants.ALL.all();
-            case LOCK_DB -> DbMutants.all().all();
-            case RAFT_TXN -> TimestampMutants.all().all();
-            case FILE -> FileMutants.ALL.all();
-        };
+        return provider.mutants().all();
     }
 
     /** Returns the codes of the planted bugs, such as {@code R01}. */

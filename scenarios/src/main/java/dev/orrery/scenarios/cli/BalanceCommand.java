@@ -132,7 +132,7 @@ final class BalanceCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws Exception {
+    protected int execute() throws Exception {
         return junit.record("balance", this::write);
     }
 

@@ -152,7 +152,7 @@ final class CompareCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws Exception {
+    protected int execute() throws Exception {
         return junit.record("compare", this::compare);
     }
 

@@ -34,7 +34,7 @@ final class CompletionCommand extends Subcommand {
     private Shell shell = Shell.BASH;
 
     @Override
-    int execute() {
+    protected int execute() {
         CommandLine orrery = Orrery.withAllCommands();
         out().print(shell == Shell.FISH ? CompletionScript.forFish(orrery) : CompletionScript.forBash(orrery));
         return ExitCode.OK;

@@ -59,8 +59,8 @@ record ExhaustiveRun(
         }
         PathTrace trace = new PathTrace(search.subject(), seed, options.extent(), counterexample.way());
         folder.writeBytes(RunFolder.TRACE, trace::write);
-        SavedRun saved =
-                SavedRun.save(folder, trace, trace.result(counterexample, search.nanos()), reproduction.anywhere());
+        SavedRun saved = SavedRun.save(
+                folder, trace.subject(), trace.result(counterexample, search.nanos()), reproduction.anywhere());
         Report.writePage(folder, saved);
         if (charts) {
             Report.writeCharts(folder, saved);

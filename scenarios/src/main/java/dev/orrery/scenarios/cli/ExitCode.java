@@ -6,27 +6,27 @@ import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
 
 /** The exit codes of the commands, and the only place where a result becomes one. */
-final class ExitCode {
+public final class ExitCode {
     /** All checks passed, or failed as the scenario expects. */
-    static final int OK = 0;
+    public static final int OK = 0;
 
     /** A check failed, a threshold was missed, or an expected failure did not occur. */
-    static final int FAILED = 1;
+    public static final int FAILED = 1;
 
     /** The command line or the scenario is wrong, or a file cannot be read or written. */
-    static final int USAGE = 2;
+    public static final int USAGE = 2;
 
     /** The result is inconclusive: there was nothing to check, or a check gave up. */
-    static final int INCONCLUSIVE = 3;
+    public static final int INCONCLUSIVE = 3;
 
     /** Two runs with the same scenario and seed differ. */
-    static final int NOT_DETERMINISTIC = 4;
+    public static final int NOT_DETERMINISTIC = 4;
 
     /** The program has an internal error. */
-    static final int INTERNAL = 70;
+    public static final int INTERNAL = 70;
 
     /** The command was interrupted, for example by Ctrl-C. */
-    static final int INTERRUPTED = 130;
+    public static final int INTERRUPTED = 130;
 
     private ExitCode() {}
 
@@ -36,7 +36,7 @@ final class ExitCode {
                 .indexOf(code);
     }
 
-    static int of(Verdict verdict) {
+    public static int of(Verdict verdict) {
         return switch (verdict) {
             case PASS -> OK;
             case FAIL -> FAILED;
@@ -45,17 +45,17 @@ final class ExitCode {
     }
 
     /** Returns the exit code of a result that exists only in part if the command was interrupted. */
-    static int of(Verdict verdict, boolean interrupted) {
+    public static int of(Verdict verdict, boolean interrupted) {
         return interrupted ? INTERRUPTED : of(verdict);
     }
 
     /** Returns the exit code of a run. */
-    static int of(RunOutcome outcome) {
+    public static int of(RunOutcome outcome) {
         return of(outcome.againstExpectation(), outcome.interrupted());
     }
 
     /** Returns the exit code of a replayed run. */
-    static int of(RecordedRun.Outcome outcome) {
+    public static int of(RecordedRun.Outcome outcome) {
         return outcome == RecordedRun.Outcome.DIFFERENT ? NOT_DETERMINISTIC : of(outcome.verdict());
     }
 }

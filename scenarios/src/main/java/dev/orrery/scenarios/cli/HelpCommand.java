@@ -28,7 +28,7 @@ final class HelpCommand extends Subcommand {
     private boolean man;
 
     @Override
-    int execute() {
+    protected int execute() {
         if (man) {
             out().print(ManPage.of(Orrery.withAllCommands()));
             return ExitCode.OK;

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>The virtual machine then exits with the code of the signal, 130 for Ctrl-C.
  */
-final class Interruption implements AutoCloseable {
+public final class Interruption implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 10;
 
     private static final Set<Interruption> WATCHING = ConcurrentHashMap.newKeySet();
@@ -29,14 +29,14 @@ final class Interruption implements AutoCloseable {
     }
 
     /** Starts to watch for termination. Call this before printing a heading, because a user may interrupt as soon as it appears. */
-    static Interruption watch() {
+    public static Interruption watch() {
         Interruption interruption = new Interruption();
         WATCHING.add(interruption);
         return interruption;
     }
 
     /** Returns whether the process is being terminated. */
-    boolean isRequested() {
+    public boolean isRequested() {
         return requested;
     }
 
@@ -46,7 +46,7 @@ final class Interruption implements AutoCloseable {
     }
 
     /** Returns a progress with the same reports that is also cancelled as soon as the process is being terminated. */
-    Progress cancelling(Progress progress) {
+    public Progress cancelling(Progress progress) {
         return progress.cancelledWhen(this::isRequested);
     }
 

@@ -77,7 +77,7 @@ final class ListCommand extends Subcommand {
     private boolean verbose;
 
     @Override
-    int execute() {
+    protected int execute() {
         Optional<Listing> kind = arguments.stream().findFirst().flatMap(Listing::named);
         List<String> words = arguments.subList(kind.isPresent() ? 1 : 0, arguments.size());
         PrintWriter out = out();

@@ -3,15 +3,17 @@ package dev.orrery.scenarios.cli;
 import dev.orrery.scenarios.version.Version;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
-import picocli.CommandLine.ParameterException;
 
 /** The libraries that the artifact {@code scenarios} does not bring with it, since only some commands need them. */
 final class OptionalLibraries {
     /** The beginning of the sentence for each library, by the package of its classes. */
     private static final Map<String, String> NEEDS = Map.of(
-            "org.jfree.", "chart files need the library org.jfree:jfreechart",
-            "dev.orrery.scenarios.bench.", "benchmarks need the library dev.orrery:bench");
+            "org.jfree.",
+            "chart files need the library org.jfree:jfreechart",
+            "dev.orrery.maelstrom.",
+            "this command needs the library dev.orrery:maelstrom",
+            "dev.orrery.scenarios.bench.",
+            "benchmarks need the library dev.orrery:bench");
 
     private OptionalLibraries() {}
 
@@ -28,18 +30,6 @@ final class OptionalLibraries {
             }
         }
         return null;
-    }
-
-    /**
-     * Refuses a command whose library is missing, where no class of the library would be missed: its systems are found as services.
-     *
-     * @throws ParameterException if the library is missing
-     */
-    static void requireFor(CommandLine command) {
-        if (command.getCommand() instanceof MaelstromCommand
-                && Orrery.class.getResource("/dev/orrery/maelstrom/package-info.class") == null) {
-            throw new ParameterException(command, missing("this command needs the library dev.orrery:maelstrom"));
-        }
     }
 
     private static String missing(String need) {

@@ -81,7 +81,7 @@ final class PlaceCommand extends Subcommand {
     private List<String> keys = new ArrayList<>();
 
     @Override
-    int execute() throws FolderException, UnreadableFileException {
+    protected int execute() throws FolderException, UnreadableFileException {
         keys.forEach(options::checkText);
         ChosenPlacement chosen = options.resolve(/* strict= */ false, /* simulates= */ false);
         chosen.notes().forEach(this::report);

@@ -81,7 +81,7 @@ final class ReplayCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws UnreadableRunException, RunFolderException, FolderException {
+    protected int execute() throws UnreadableRunException, RunFolderException, FolderException {
         if (similar != null && similar < 0) {
             throw new UsageException("--similar must be at least 0, not " + similar);
         }

@@ -131,7 +131,7 @@ final class ReportCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws Exception {
+    protected int execute() throws Exception {
         return junit.record("report", this::write);
     }
 

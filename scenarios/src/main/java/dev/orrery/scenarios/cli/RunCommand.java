@@ -10,11 +10,11 @@ import dev.orrery.scenarios.cli.options.SchedulerOptions;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.RunOutput;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.replay.NotDeterministicException;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.source.ScenarioArgument;
@@ -151,7 +151,7 @@ final class RunCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException, IOException {
+    protected int execute() throws FolderException, IOException {
         if (junit != null || ScenarioSource.areSeveral(scenarios)) {
             return runAsTests();
         }

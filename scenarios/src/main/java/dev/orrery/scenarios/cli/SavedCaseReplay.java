@@ -2,7 +2,6 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.sharing.Redaction;
 import dev.orrery.reports.text.Format;
-import dev.orrery.reports.wording.RunWording;
 import dev.orrery.scenarios.cli.output.CommandOutput;
 import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.corpus.CaseReplay;
@@ -95,7 +94,7 @@ record SavedCaseReplay(
         }
         List<String> lines = new ArrayList<>();
         lines.add(output.symbols().of(verdict) + " " + ControlCharacters.escape(name) + "  "
-                + RunWording.savedCase(replay.outcome(), check));
+                + replay.outcome().describe(check));
         reason.replace("; ", "\n").lines().forEach(line -> lines.add("      " + line));
         if (subject != null && replay.similar() != null) {
             lines.add("      " + save(name, SavedCase.inheriting(replay.similar(), subject.text())));

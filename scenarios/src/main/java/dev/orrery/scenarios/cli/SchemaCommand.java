@@ -29,12 +29,12 @@ final class SchemaCommand extends Subcommand {
     private boolean markdown;
 
     @Override
-    Content content() {
+    protected Content content() {
         return markdown ? super.content() : Content.JSON;
     }
 
     @Override
-    int execute() {
+    protected int execute() {
         out().print(markdown ? ScenarioReference.page() : ScenarioSchema.text());
         return ExitCode.OK;
     }

@@ -93,7 +93,7 @@ final class ShrinkCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException {
+    protected int execute() throws FolderException {
         RunArgument argument = scheduler.apply(override.run(word, seed));
         Path file = target(argument);
         OutputFile.check(file, OutputKind.CASE);

@@ -22,15 +22,15 @@ import picocli.CommandLine.Spec;
         versionProvider = VersionProvider.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n")
-abstract class Subcommand implements Callable<Integer> {
+public abstract class Subcommand implements Callable<Integer> {
     @Spec
-    CommandSpec spec = CommandSpec.create();
+    protected CommandSpec spec = CommandSpec.create();
 
     /** Runs the command with its parsed options, and returns the exit code. */
-    abstract int execute() throws Exception;
+    protected abstract int execute() throws Exception;
 
     /** Returns the kind of output that the parsed options ask for. */
-    Content content() {
+    protected Content content() {
         if (isGiven("--markdown") || isGiven("--man")) {
             return Content.FILE;
         }
@@ -54,21 +54,21 @@ abstract class Subcommand implements Callable<Integer> {
         }
     }
 
-    final PrintWriter out() {
+    protected final PrintWriter out() {
         return spec.commandLine().getOut();
     }
 
     /** Prints text that is not part of the result. */
-    final void report(String text) {
+    protected final void report(String text) {
         Terminal.printFitted(text, spec.commandLine().getErr());
     }
 
-    final boolean isGiven(String option) {
+    protected final boolean isGiven(String option) {
         return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     /** Returns the whole command line, for a report that shows how it was made. */
-    final String typedCommand() {
+    protected final String typedCommand() {
         return Reproduction.repeating(spec.root().commandLine().getParseResult().originalArgs());
     }
 }

@@ -16,12 +16,12 @@ import dev.orrery.scenarios.cli.output.ProgressDisplay;
 import dev.orrery.scenarios.cli.output.SweepOutput;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.folder.OutputFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.replay.NotDeterministicException;
 import dev.orrery.scenarios.run.PctEstimates;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
@@ -183,7 +183,7 @@ final class SweepCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException, IOException {
+    protected int execute() throws FolderException, IOException {
         checkOptions();
         if (scenarios.isEmpty()) {
             throw new UsageException("missing required parameter: SCENARIO");

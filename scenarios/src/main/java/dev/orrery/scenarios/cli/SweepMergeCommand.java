@@ -65,7 +65,7 @@ final class SweepMergeCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws FolderException {
+    protected int execute() throws FolderException {
         List<Part> parts = new ArrayList<>();
         for (Path file : files) {
             parts.add(read(file));

@@ -55,7 +55,7 @@ final class ValidateCommand extends Subcommand {
     private OverrideOption override = new OverrideOption();
 
     @Override
-    int execute() {
+    protected int execute() {
         List<SourceText> sources = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         List<String> good = new ArrayList<>();

@@ -59,7 +59,7 @@ final class ViewCommand extends Subcommand {
     private OutputOptions outputOptions = new OutputOptions();
 
     @Override
-    int execute() throws RunFolderException, FolderException, InterruptedException {
+    protected int execute() throws RunFolderException, FolderException, InterruptedException {
         if (!Files.isDirectory(run)) {
             throw new UsageException("the directory " + run + " does not exist");
         }

@@ -6,7 +6,7 @@ import dev.orrery.reports.export.OperationTable;
 import dev.orrery.reports.export.PercentileTable;
 import dev.orrery.reports.export.PerfettoTrace;
 import dev.orrery.reports.export.ShivizLog;
-import dev.orrery.scenarios.folder.NotDeterministicException;
+import dev.orrery.scenarios.replay.NotDeterministicException;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;

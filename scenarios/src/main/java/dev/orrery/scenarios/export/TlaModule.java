@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.export;
 
-import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.replay.NotDeterministicException;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.observe.Recording;
 import dev.orrery.scenarios.run.observe.RunOptions;

@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.listing;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.reports.text.TextLayout;
 import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.Threshold;
-import dev.orrery.scenarios.campaign.MutantFamily;
 import dev.orrery.scenarios.history.AnomalyName;
 import dev.orrery.scenarios.history.HistoryChecker;
 import dev.orrery.scenarios.language.ProblemCode;
@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 
 /** The meaning of a word that the program prints, from the place that declares it. */
@@ -101,10 +102,10 @@ public final class WordExplanation {
         PARTS.forEach((property, of) -> parts(word, property)
                 .forEach((meaning, owners) -> explanations.add(
                         TextLayout.wrapAll(part(word, meaning, of + String.join(", ", owners)), width))));
-        for (MutantFamily family : MutantFamily.values()) {
-            family.mutants().stream()
-                    .filter(mutant -> mutant.code().equals(word))
-                    .forEach(mutant -> explanations.add(TextLayout.wrapAll(plantedBug(mutant), width)));
+        for (MutantProvider provider : ServiceLoader.load(MutantProvider.class)) {
+            provider.mutants()
+                    .find(word)
+                    .ifPresent(mutant -> explanations.add(TextLayout.wrapAll(plantedBug(mutant), width)));
         }
         Profile.explain(word).ifPresent(explanations::add);
         ScenarioReference.explain(word).forEach(text -> explanations.add(TextLayout.wrapAll(text, width)));

@@ -3,16 +3,17 @@ package dev.orrery.scenarios.rerun;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.explain.KeyStepsText;
 import dev.orrery.scenarios.folder.Draft;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.KeyStepsFile;
 import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.folder.SavedRun;
-import dev.orrery.scenarios.folder.StoredComparison;
-import dev.orrery.scenarios.folder.TracedRun;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.replay.Replay;
+import dev.orrery.scenarios.replay.StoredComparison;
+import dev.orrery.scenarios.replay.TracedRun;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
@@ -88,7 +89,7 @@ public final class ViewerFiles {
                 return Optional.of("its seed now gives a different run; "
                         + Reproduction.typed("replay", directory.toString()) + " shows the difference");
             }
-            Optional<String> steps = KeyStepsFile.text(subject, stored, progress);
+            Optional<String> steps = KeyStepsText.of(subject, stored, progress);
             if (steps.isPresent()) {
                 draft.write(KeyStepsFile.NAME, steps.get());
             }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.folder.NotDeterministicException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.replay.NotDeterministicException;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;

@@ -1,12 +1,13 @@
 package dev.orrery.algorithms.raft.mutant;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.algorithms.raft.RaftRules;
 import java.util.List;
 
 /** The planted bugs of Raft. The comment at the class of each describes its consequences. */
-public final class RaftMutants {
+public final class RaftMutants implements MutantProvider {
     /** All planted bugs, ordered by code. */
     public static final Mutants<RaftRules> ALL = new Mutants<>(
             RaftRules::new,
@@ -234,5 +235,8 @@ public final class RaftMutants {
                             "lease-safety",
                             () -> new RaftRules(new ClientBugs.ForgetsLeaseInRestart()))));
 
-    private RaftMutants() {}
+    @Override
+    public Mutants<?> mutants() {
+        return ALL;
+    }
 }

@@ -1,12 +1,13 @@
 package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.algorithms.transaction.lock.LockMode;
 import java.util.List;
 
 /** The planted bugs of {@code lock-db}. */
-public final class DbMutants {
+public final class DbMutants implements MutantProvider {
     private static final String ISOLATION = "isolation";
     private static final String ATOMICITY = "atomic-commitment";
     private static final String AVAILABILITY = "availability";
@@ -230,10 +231,8 @@ public final class DbMutants {
                                 }
                             })));
 
-    private DbMutants() {}
-
-    /** Returns all planted bugs. */
-    public static Mutants<?> all() {
+    @Override
+    public Mutants<?> mutants() {
         return ALL;
     }
 }

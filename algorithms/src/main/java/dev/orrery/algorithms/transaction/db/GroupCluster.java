@@ -1,8 +1,8 @@
 package dev.orrery.algorithms.transaction.db;
 
+import dev.orrery.algorithms.multiraft.GroupLeaders;
+import dev.orrery.algorithms.multiraft.Groups;
 import dev.orrery.algorithms.raft.RaftOptions;
-import dev.orrery.algorithms.raft.group.GroupLeaders;
-import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.check.Disagreement;
 import dev.orrery.sim.check.Fact;

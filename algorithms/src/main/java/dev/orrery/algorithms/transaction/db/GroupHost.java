@@ -1,7 +1,7 @@
 package dev.orrery.algorithms.transaction.db;
 
+import dev.orrery.algorithms.multiraft.Groups;
 import dev.orrery.algorithms.raft.group.ForwardingHost;
-import dev.orrery.algorithms.raft.group.Groups;
 import dev.orrery.algorithms.statemachine.LeaderSearch;
 import dev.orrery.algorithms.transaction.db.DbMessage.Ping;
 import dev.orrery.sim.node.Host;

@@ -1,12 +1,12 @@
 package dev.orrery.algorithms.transaction.db;
 
+import dev.orrery.algorithms.multiraft.GroupChanges;
+import dev.orrery.algorithms.multiraft.Groups;
+import dev.orrery.algorithms.multiraft.RaftGroups;
 import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.RaftServer;
-import dev.orrery.algorithms.raft.group.GroupChanges;
 import dev.orrery.algorithms.raft.group.GroupMember;
-import dev.orrery.algorithms.raft.group.Groups;
-import dev.orrery.algorithms.raft.group.RaftGroups;
 import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.transaction.RequestId;

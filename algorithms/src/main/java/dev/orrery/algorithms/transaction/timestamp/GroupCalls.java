@@ -1,6 +1,6 @@
 package dev.orrery.algorithms.transaction.timestamp;
 
-import dev.orrery.algorithms.raft.group.Groups;
+import dev.orrery.algorithms.multiraft.Groups;
 import dev.orrery.algorithms.statemachine.LeaderSearch;
 import dev.orrery.sim.collection.IntArrays;
 import dev.orrery.sim.node.Host;

@@ -1,11 +1,12 @@
 package dev.orrery.algorithms.transaction.timestamp;
 
 import dev.orrery.algorithms.mutant.Mutant;
+import dev.orrery.algorithms.mutant.MutantProvider;
 import dev.orrery.algorithms.mutant.Mutants;
 import java.util.List;
 
 /** The planted bugs of transactions with timestamps. */
-public final class TimestampMutants {
+public final class TimestampMutants implements MutantProvider {
     private static final String ISOLATION = "isolation";
     private static final String ATOMICITY = "atomic-commitment";
 
@@ -162,10 +163,8 @@ public final class TimestampMutants {
                                 }
                             })));
 
-    private TimestampMutants() {}
-
-    /** Returns all planted bugs. */
-    public static Mutants<?> all() {
+    @Override
+    public Mutants<?> mutants() {
         return ALL;
     }
 }

@@ -1,14 +1,14 @@
 package dev.orrery.algorithms.transaction.timestamp;
 
+import dev.orrery.algorithms.multiraft.GroupChanges;
+import dev.orrery.algorithms.multiraft.GroupMessage;
+import dev.orrery.algorithms.multiraft.Groups;
+import dev.orrery.algorithms.multiraft.RaftGroups;
+import dev.orrery.algorithms.multiraft.SharedHost;
 import dev.orrery.algorithms.raft.RaftOptions;
 import dev.orrery.algorithms.raft.RaftRules;
 import dev.orrery.algorithms.raft.RaftServer;
-import dev.orrery.algorithms.raft.group.GroupChanges;
 import dev.orrery.algorithms.raft.group.GroupMember;
-import dev.orrery.algorithms.raft.group.GroupMessage;
-import dev.orrery.algorithms.raft.group.Groups;
-import dev.orrery.algorithms.raft.group.RaftGroups;
-import dev.orrery.algorithms.raft.group.SharedHost;
 import dev.orrery.algorithms.restart.RestartGuard;
 import dev.orrery.algorithms.statemachine.EffectListener;
 import dev.orrery.algorithms.transaction.Outcomes;

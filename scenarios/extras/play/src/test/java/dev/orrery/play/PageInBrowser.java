@@ -2,8 +2,8 @@ package dev.orrery.play;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import dev.orrery.scenarios.browser.PlayPage;
-import dev.orrery.scenarios.browser.PlaySite;
+import dev.orrery.scenarios.play.PlayPage;
+import dev.orrery.scenarios.play.PlaySite;
 import dev.orrery.scenarios.project.Chromium;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -57,6 +57,19 @@ public record CaseReplay(
                 default -> Verdict.FAIL;
             };
         }
+
+        /** Returns the state of a saved case in which a check failed. */
+        public String describe(String check) {
+            return switch (this) {
+                case STILL_FAILS -> "still fails " + check + ", with the same digest";
+                case STILL_FAILS_WITH_OTHER_EVENTS -> "still fails " + check + ", but some events are different";
+                case STILL_FAILS_IN_A_SIMILAR_RUN -> "still fails " + check + " in a similar run";
+                case FAILS_DIFFERENTLY -> "still fails";
+                case FIXED -> "no longer fails " + check;
+                case WEAK_EVIDENCE -> "passes " + check + ", but the evidence of a fix is weak";
+                case NO_LONGER_APPLIES -> "no longer applies";
+            };
+        }
     }
 
     /**

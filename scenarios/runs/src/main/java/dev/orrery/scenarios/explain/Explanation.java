@@ -3,6 +3,7 @@ package dev.orrery.scenarios.explain;
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.explore.PathTrace;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FailureProbability;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;

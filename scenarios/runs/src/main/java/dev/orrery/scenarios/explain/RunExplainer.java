@@ -7,6 +7,7 @@ import dev.orrery.scenarios.Threshold;
 import dev.orrery.scenarios.Threshold.Part;
 import dev.orrery.scenarios.explain.SlowOperations.Choice;
 import dev.orrery.scenarios.result.CheckVerdict;
+import dev.orrery.scenarios.result.FailureProbability;
 import dev.orrery.scenarios.result.Outage;
 import dev.orrery.scenarios.result.RoleRank;
 import dev.orrery.scenarios.result.RunResult;
@@ -178,7 +179,8 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
     private @Nullable FailureProbability probability(
             Scenario executed, long step, ExplainedRun recorded, Focus focus, RunVariations variations) {
         return variations.within(
-                PROBABILITY, () -> FailureProbability.of(executed, step, points, tries, recorded, focus, variations));
+                PROBABILITY,
+                () -> new FailureEstimator(executed, tries, recorded, focus, variations).estimate(step, points));
     }
 
     /** Measures the probability of missing a limit. The tries end soon after its period, however long the run is. */
@@ -186,14 +188,9 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
         return variations.within(PROBABILITY, () -> {
             Scenario executed = withThresholds(recorded.run().executedScenario(), List.of(limit));
             FinishedRun start = measuredStart(recorded.run(), List.of(limit), executed.duration(), variations);
-            return FailureProbability.of(
-                    executed.withDuration(start.executedScenario().duration()),
-                    start.result().extent().events(),
-                    points,
-                    tries,
-                    recorded,
-                    new Focus(List.of(), "", List.of()),
-                    variations);
+            Scenario shortened = executed.withDuration(start.executedScenario().duration());
+            return new FailureEstimator(shortened, tries, recorded, new Focus(List.of(), "", List.of()), variations)
+                    .estimate(start.result().extent().events(), points);
         });
     }
 

@@ -34,7 +34,7 @@ public final class FolderException extends Exception {
     }
 
     /** Creates an exception from an error of the file system among the causes of another exception. */
-    static FolderException of(String what, Path path, RuntimeException failed) {
+    public static FolderException of(String what, Path path, RuntimeException failed) {
         IOException cause =
                 failed.getCause() instanceof IOException known ? known : new IOException(failed.getMessage(), failed);
         return of(what, path, cause);

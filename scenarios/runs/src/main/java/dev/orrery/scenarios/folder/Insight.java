@@ -6,7 +6,7 @@ import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.document.InvalidDocumentException;
 import dev.orrery.reports.document.JsonReader;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.explain.FailureProbability;
+import dev.orrery.scenarios.result.FailureProbability;
 import dev.orrery.scenarios.run.NodeLog;
 import java.io.IOException;
 import java.nio.file.Files;

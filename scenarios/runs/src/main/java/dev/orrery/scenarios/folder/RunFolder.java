@@ -218,7 +218,7 @@ public final class RunFolder implements AutoCloseable {
         return replacesAnother || Files.notExists(path.resolve(SHRUNK)) ? unfinished() : path;
     }
 
-    void note(String notice) {
+    public void note(String notice) {
         notices.add(notice);
     }
 

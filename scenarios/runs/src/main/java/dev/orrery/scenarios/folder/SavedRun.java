@@ -3,7 +3,6 @@ package dev.orrery.scenarios.folder;
 import dev.orrery.reports.document.InvalidDocumentException;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.explore.PathTrace;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;
@@ -72,9 +71,9 @@ public record SavedRun(
      * @return the contents, from which the HTML report can be generated
      * @throws FolderException if a file cannot be written
      */
-    public static SavedRun save(RunFolder folder, PathTrace way, RunResult result, String reproduce)
+    public static SavedRun save(RunFolder folder, Subject subject, RunResult result, String reproduce)
             throws FolderException {
-        return save(folder, way.subject(), new ResultDocument(result, reproduce), new History(), List.of());
+        return save(folder, subject, new ResultDocument(result, reproduce), new History(), List.of());
     }
 
     private static SavedRun save(

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.cli.options;
 
-import dev.orrery.reports.export.Window;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
@@ -17,7 +16,6 @@ public final class Converters {
     public static void addTo(CommandLine orrery) {
         orrery.registerConverter(Seed.class, text -> parse(text, Seed::parse));
         orrery.registerConverter(SeedRange.class, text -> parse(text, SeedRange::parse));
-        orrery.registerConverter(Window.Place.class, text -> parse(text, Window.Place::parse));
         orrery.registerConverter(Shard.class, text -> parse(text, Shard::parse));
         orrery.registerConverter(ShrinkBudget.class, text -> parse(text, ShrinkBudget::parse));
     }
@@ -30,7 +28,8 @@ public final class Converters {
         }
     }
 
-    private static <T> T parse(String text, Function<String, T> parser) {
+    /** Parses an argument, and reports an {@link IllegalArgumentException} as a usage error. */
+    public static <T> T parse(String text, Function<String, T> parser) {
         try {
             return parser.apply(text);
         } catch (IllegalArgumentException wrong) {

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The lines of a run's summary for its checks and thresholds. */
-final class CheckSummary {
+public final class CheckSummary {
     private static final String INDENT = TextLayout.INDENT;
 
     private final RunResult result;
@@ -27,7 +27,7 @@ final class CheckSummary {
     }
 
     /** Returns the failures, and then the checks that the scenario lists. Other passed checks are counted, as are all beside a violation. */
-    static List<String> lines(Scenario scenario, RunResult result, StatusSymbols symbols, boolean verbose) {
+    public static List<String> lines(Scenario scenario, RunResult result, StatusSymbols symbols, boolean verbose) {
         List<CheckVerdict> checks = verbose ? result.checks() : result.countedChecks();
         boolean hasViolation = checks.stream().anyMatch(check -> check.verdict() == Verdict.FAIL);
         Predicate<CheckVerdict> isListed = check -> verbose
@@ -53,7 +53,7 @@ final class CheckSummary {
     }
 
     /** Returns the lines of one check. The place is shown only for a failure. */
-    static List<String> lines(CheckVerdict check, String name, String place, StatusSymbols symbols) {
+    public static List<String> lines(CheckVerdict check, String name, String place, StatusSymbols symbols) {
         List<String> lines = new ArrayList<>();
         switch (check.verdict()) {
             case PASS -> lines.add(INDENT + symbols.unviolated(name, check.message(), check.notExercised()));

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Text that lists the things no run has tried. */
-final class CoverageSummary {
+public final class CoverageSummary {
     private static final int WIDTH = 120;
     private static final int COLUMN = 24;
 
@@ -21,7 +21,7 @@ final class CoverageSummary {
      *
      * @param runs the runs, such as {@code 20 seeds}
      */
-    static List<String> lines(String runs, List<Hole> holes) {
+    public static List<String> lines(String runs, List<Hole> holes) {
         if (holes.isEmpty()) {
             return List.of("Coverage gaps: none known");
         }

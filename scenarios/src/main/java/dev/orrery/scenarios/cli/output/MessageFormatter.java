@@ -4,7 +4,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Formats the contents of messages for users. */
-final class MessageFormatter {
+public final class MessageFormatter {
     private static final Pattern FIELD = Pattern.compile("(,?)\"(\\w+)\":");
 
     /** A message that is itself a line of JSON, and so is quoted in a trace. */
@@ -15,7 +15,7 @@ final class MessageFormatter {
     private MessageFormatter() {}
 
     /** Replaces JSON such as <code>{"term":3,"voteGranted":true}</code> in a text by {@code {term: 3, voteGranted: true}}. */
-    static String plain(String text) {
+    public static String plain(String text) {
         String unquoted = LINE.matcher(text)
                 .replaceAll(line ->
                         Matcher.quoteReplacement(ESCAPE.matcher(line.group(1)).replaceAll("$1")));

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The result of a run, as text: the scenario, one table, the checks and thresholds, and the verdict. The manual's page on results has
  * examples. A run with a violation has its faults instead of the table, because its latencies are of no interest.
  */
-final class RunSummary {
+public final class RunSummary {
 
     /** The maximum width of a line, unless it has a path or a command. */
     static final int WIDTH = 110;
@@ -57,7 +57,7 @@ final class RunSummary {
                 + Durations.format(scenario.duration()) + ", " + seeds;
     }
 
-    static String clients(Load load) {
+    public static String clients(Load load) {
         return load.isElastic() ? "clients as needed" : Format.count(load.clients(), "client");
     }
 
@@ -107,7 +107,7 @@ final class RunSummary {
     }
 
     /** Returns the lines of a table, or none if it has no rows. The first column is wrapped if the table would be too wide. */
-    static List<String> table(Table table, int leftColumns) {
+    public static List<String> table(Table table, int leftColumns) {
         List<String> lines = TextLayout.table(table.columns(), table.rows(), leftColumns);
         int excess = lines.stream().mapToInt(String::length).max().orElseThrow() - WIDTH;
         int width =

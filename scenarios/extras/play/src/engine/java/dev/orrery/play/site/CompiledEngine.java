@@ -2,7 +2,7 @@ package dev.orrery.play.site;
 
 import com.googlecode.pngtastic.core.processing.zopfli.Options;
 import com.googlecode.pngtastic.core.processing.zopfli.Zopfli;
-import dev.orrery.scenarios.browser.PlayPage;
+import dev.orrery.scenarios.play.PlayPage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Base64;

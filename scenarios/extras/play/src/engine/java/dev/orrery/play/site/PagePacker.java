@@ -1,7 +1,7 @@
 package dev.orrery.play.site;
 
 import dev.orrery.reports.figure.StyleSheet;
-import dev.orrery.scenarios.browser.PlayPage;
+import dev.orrery.scenarios.play.PlayPage;
 import dev.orrery.scenarios.version.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

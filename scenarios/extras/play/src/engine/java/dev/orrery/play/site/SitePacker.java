@@ -3,7 +3,7 @@ package dev.orrery.play.site;
 import static dev.orrery.play.site.Html.escaped;
 
 import dev.orrery.reports.figure.StyleSheet;
-import dev.orrery.scenarios.browser.PlaySite;
+import dev.orrery.scenarios.play.PlaySite;
 import dev.orrery.scenarios.version.Version;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

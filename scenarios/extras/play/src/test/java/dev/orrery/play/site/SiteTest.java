@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.scenarios.browser.PlayPage;
-import dev.orrery.scenarios.browser.PlaySite;
+import dev.orrery.scenarios.play.PlayPage;
+import dev.orrery.scenarios.play.PlaySite;
 import dev.orrery.scenarios.folder.FolderException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

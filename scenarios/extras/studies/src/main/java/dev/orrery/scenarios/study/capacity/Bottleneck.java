@@ -2,7 +2,7 @@ package dev.orrery.scenarios.study.capacity;
 
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.plot.TableBuilder;
-import dev.orrery.scenarios.study.ParallelSteps;
+import dev.orrery.scenarios.study.trials.ParallelSteps;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.study.capacity;
 
-import dev.orrery.scenarios.study.ParallelSteps;
+import dev.orrery.scenarios.study.trials.ParallelSteps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;

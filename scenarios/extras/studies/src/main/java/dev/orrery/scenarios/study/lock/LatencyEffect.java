@@ -8,7 +8,7 @@ import dev.orrery.reports.plot.LinePlot.Stroke;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.study.ParallelSteps;
+import dev.orrery.scenarios.study.trials.ParallelSteps;
 import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.time.Durations;
 import java.util.List;

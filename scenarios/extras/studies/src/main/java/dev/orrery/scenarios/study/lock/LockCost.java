@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.study.lock;
 
-import dev.orrery.scenarios.study.Quantile;
 import dev.orrery.scenarios.study.lock.LockTrial.Setting;
+import dev.orrery.scenarios.study.trials.Quantile;
 import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.Observer;
 import dev.orrery.sim.history.History;

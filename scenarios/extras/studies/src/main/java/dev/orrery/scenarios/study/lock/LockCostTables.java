@@ -9,7 +9,7 @@ import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.plot.TableBuilder;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.study.ParallelSteps;
+import dev.orrery.scenarios.study.trials.ParallelSteps;
 import dev.orrery.sim.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
