@@ -18,32 +18,29 @@
     </license>
   </licenses>
 
-  <!--
-    Each module depends only on modules above it:
-      maelstrom, native, algorithms, report-data -> sim-core
-      real -> algorithms, native
-      runs -> report-data
-      reports -> runs
-      balance -> reports, algorithms
-      bench, studies, junit -> algorithms, runs (junit also on reports, and studies on bench)
-      programs -> junit, native
-      scenarios, the command line -> all but junit and programs
-      acceptance, the tests of the whole product -> all
-  -->
+  <!-- Each module depends only on modules above it. docs/architecture.md has the picture. -->
   <modules>
+    <!-- The three main uses. -->
     <module>sim-core</module>
-    <module>sim-core/maelstrom</module>
-    <module>sim-core/native</module>
     <module>algorithms</module>
-    <module>algorithms/real</module>
     <module>reports/data</module>
+    <module>scenarios/language</module>
     <module>scenarios/runs</module>
+    <module>scenarios/reproduce</module>
     <module>reports</module>
     <module>reports/balance</module>
+    <module>scenarios/cli</module>
+    <!-- Further systems, hosts for your own code, and further commands. -->
+    <module>algorithms/extras</module>
+    <module>sim-core/native</module>
+    <module>sim-core/maelstrom</module>
+    <module>algorithms/real</module>
+    <module>scenarios/hosts/junit</module>
+    <module>scenarios/hosts/programs</module>
     <module>scenarios/extras/bench</module>
     <module>scenarios/extras/studies</module>
-    <module>scenarios/junit</module>
-    <module>scenarios/programs</module>
+    <module>scenarios/extras/tools</module>
+    <!-- The whole product. -->
     <module>scenarios</module>
     <module>scenarios/bom</module>
     <module>scenarios/acceptance</module>
@@ -156,6 +153,31 @@
       <dependency>
         <groupId>dev.orrery</groupId>
         <artifactId>runs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>algorithms-extras</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>language</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>reproduce</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>tools</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

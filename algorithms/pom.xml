@@ -11,7 +11,7 @@
 
   <artifactId>algorithms</artifactId>
   <name>Orrery algorithms</name>
-  <description>What is simulated: hashing, locks, consensus, and what is built on them.</description>
+  <description>What is simulated: hashing, locks, Raft, the ring store and the proxy.</description>
 
   <properties>
     <module.name>dev.orrery.algorithms</module.name>
@@ -31,6 +31,18 @@
 
   <build>
     <plugins>
+      <!-- The tests of the extras use helpers of the tests here. -->
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>test-jar</id>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
         <configuration>

@@ -11,7 +11,7 @@
 
   <artifactId>scenarios</artifactId>
   <name>Orrery scenarios</name>
-  <description>The application: YAML in, verdict out.</description>
+  <description>The whole program: the command line with all hosts and extras.</description>
 
   <properties>
     <module.name>dev.orrery.scenarios</module.name>
@@ -20,39 +20,20 @@
   <dependencies>
     <dependency>
       <groupId>dev.orrery</groupId>
-      <artifactId>runs</artifactId>
+      <artifactId>cli</artifactId>
     </dependency>
-    <dependency>
-      <groupId>dev.orrery</groupId>
-      <artifactId>algorithms</artifactId>
-    </dependency>
+    <!-- Hosts and extras, which the command line finds through ServiceLoader. -->
     <dependency>
       <groupId>dev.orrery</groupId>
       <artifactId>real</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.orrery</groupId>
-      <artifactId>reports</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.orrery</groupId>
-      <artifactId>balance</artifactId>
+      <artifactId>tools</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.orrery</groupId>
       <artifactId>studies</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>info.picocli</groupId>
-      <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
     </dependency>
     <!-- From here on for the program only: files of charts, servers in WebAssembly, and "orrery bench". -->
     <dependency>

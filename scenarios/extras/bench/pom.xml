@@ -21,7 +21,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.orrery</groupId>
-      <artifactId>runs</artifactId>
+      <artifactId>reproduce</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.orrery</groupId>

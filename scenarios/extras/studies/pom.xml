@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.orrery</groupId>
-      <artifactId>algorithms</artifactId>
+      <artifactId>algorithms-extras</artifactId>
     </dependency>
     <!-- Measures how fast keys are placed. -->
     <dependency>
