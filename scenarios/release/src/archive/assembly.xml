@@ -35,27 +35,28 @@
         <include>*/*.md</include>
         <include>scenarios/*/README.md</include>
         <include>scenarios/extras/*/README.md</include>
+        <include>scenarios/hosts/*/README.md</include>
         <include>scenarios/*.schema.json</include>
         <include>scenarios/library/**/*.yaml</include>
         <include>scenarios/extras/play/*.png</include>
         <include>scenarios/release/NOTES.md</include>
-        <include>scenarios/programs/*.png</include>
+        <include>scenarios/hosts/programs/*.png</include>
         <include>.github/workflows/site.yml</include>
         <include>scenarios/extras/porcupine/main.go</include>
         <include>scenarios/src/test/resources/dev/orrery/scenarios/export/*.tla</include>
         <include>scenarios/src/test/resources/dev/orrery/scenarios/nodes/balancers.txt</include>
-        <include>scenarios/src/main/resources/dev/orrery/scenarios/campaign/chosen-holes.txt</include>
-        <include>scenarios/src/main/resources/dev/orrery/scenarios/campaign/safe-systems.txt</include>
+        <include>scenarios/extras/tools/src/main/resources/dev/orrery/scenarios/campaign/chosen-holes.txt</include>
+        <include>scenarios/extras/tools/src/main/resources/dev/orrery/scenarios/campaign/safe-systems.txt</include>
         <include>scenarios/extras/studies/src/main/resources/dev/orrery/scenarios/study/calibration/failovers.yaml</include>
         <include>sim-core/native/README.md</include>
         <include>scenarios/src/main/resources/META-INF/licenses/THIRD-PARTY.txt</include>
         <include>scenarios/runs/src/test/resources/dev/orrery/scenarios/conversation/*</include>
-        <include>scenarios/junit/src/test/java/com/example/tour/Tour.java</include>
-        <include>scenarios/programs/src/test/java/com/example/*</include>
-        <include>scenarios/programs/src/test/doors.txt</include>
+        <include>scenarios/hosts/junit/src/test/java/com/example/tour/Tour.java</include>
+        <include>scenarios/hosts/programs/src/test/java/com/example/*</include>
+        <include>scenarios/hosts/programs/src/test/doors.txt</include>
         <include>sim-core/src/test/java/dev/orrery/sim/ReadmeTourTest.java</include>
-        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/language/keys/ScenarioReader.java</include>
-        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/migration/Migration.java</include>
+        <include>scenarios/language/src/main/java/dev/orrery/scenarios/language/keys/ScenarioReader.java</include>
+        <include>scenarios/language/src/main/java/dev/orrery/scenarios/migration/Migration.java</include>
         <include>scenarios/acceptance/api.txt</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/Runs.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/observe/ReportKeeper.java</include>

@@ -37,7 +37,9 @@ public final class EditedAlgorithms extends ClassLoader {
 
     /** Compiles one class with a replacement in its source. */
     static EditedAlgorithms compile(String className, String before, String after, Path directory) throws IOException {
-        Path source = Path.of("../algorithms/src/main/java", className.replace('.', '/') + ".java");
+        String file = className.replace('.', '/') + ".java";
+        Path core = Path.of("../algorithms/src/main/java", file);
+        Path source = Files.exists(core) ? core : Path.of("../algorithms/extras/src/main/java", file);
         String text = Files.readString(source);
         assertTrue(text.contains(before), source + " no longer contains " + before);
         Path edited = Files.writeString(

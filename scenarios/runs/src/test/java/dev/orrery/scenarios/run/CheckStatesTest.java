@@ -223,7 +223,7 @@ final class CheckStatesTest {
 
     private static boolean exists(String test) throws IOException {
         String[] names = test.split("\\.", 2);
-        try (Stream<Path> files = Files.walk(Path.of("../../algorithms/src/test/java"))) {
+        try (Stream<Path> files = Files.walk(Path.of("../../algorithms"))) {
             Path source = files.filter(file -> file.endsWith(names[0] + ".java"))
                     .findFirst()
                     .orElseThrow();
