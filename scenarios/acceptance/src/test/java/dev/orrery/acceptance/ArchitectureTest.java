@@ -48,61 +48,7 @@ final class ArchitectureTest {
     static final ArchTests commandLineBoundary = ArchTests.in(CommandLineBoundaryRules.class);
 
     @ArchTest
-    static final ArchRule arrowsBetweenModulesRunOneWay = layeredArchitecture()
-            .consideringOnlyDependenciesInAnyPackage("dev.orrery..")
-            .layer("sim-core")
-            .definedBy("dev.orrery.sim..")
-            .layer("algorithms")
-            .definedBy("dev.orrery.algorithms..")
-            .layer("data")
-            .definedBy(module("(report-)?data"))
-            .layer("runs")
-            .definedBy(module("runs"))
-            .layer("reports")
-            .definedBy(module("reports"))
-            .layer("balance")
-            .definedBy(module("balance"))
-            .layer("bench")
-            .definedBy(module("bench"))
-            .layer("maelstrom")
-            .definedBy("dev.orrery.maelstrom..")
-            .layer("native")
-            .definedBy("dev.orrery.supervisor..", "dev.orrery.tcp..")
-            .layer("real")
-            .definedBy("dev.orrery.real..")
-            .layer("studies")
-            .definedBy(module("studies"))
-            .layer("scenarios")
-            .definedBy(module("scenarios"))
-            .layer("junit")
-            .definedBy("dev.orrery.junit..")
-            .layer("programs")
-            .definedBy("dev.orrery.programs..")
-            .whereLayer("junit")
-            .mayOnlyBeAccessedByLayers("programs")
-            .whereLayer("programs")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("maelstrom")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("real")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("native")
-            .mayOnlyBeAccessedByLayers("programs", "real", "bench", "maelstrom")
-            .whereLayer("studies")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("scenarios")
-            .mayNotBeAccessedByAnyLayer()
-            .whereLayer("bench")
-            .mayOnlyBeAccessedByLayers("studies", "scenarios")
-            .whereLayer("algorithms")
-            .mayOnlyBeAccessedByLayers("real", "balance", "bench", "studies", "scenarios")
-            .whereLayer("runs")
-            .mayOnlyBeAccessedByLayers("reports", "balance", "bench", "studies", "scenarios", "junit", "programs")
-            .whereLayer("reports")
-            .mayOnlyBeAccessedByLayers("balance", "scenarios", "junit")
-            .whereLayer("balance")
-            .mayOnlyBeAccessedByLayers("scenarios")
-            .ensureAllClassesAreContainedInArchitecture();
+    static final ArchTests modules = ArchTests.in(ModuleRules.class);
 
     @ArchTest
     static final ArchRule engineNeedsNoCheckerOrFileReader = noClasses()
@@ -159,16 +105,6 @@ final class ArchitectureTest {
             .orShould()
             .accessFieldWhere(target(nameMatching("UTF_16.*")))
             .because("all commands must read a user's file in the same way: use TextFile, TextStream and CsvRow");
-
-    /** Returns the classes in the folder of a module. */
-    private static DescribedPredicate<JavaClass> module(String name) {
-        Pattern place = Pattern.compile("/" + name + "(/target/|-[0-9])");
-        return DescribedPredicate.describe(
-                "in the module " + name,
-                type -> type.getSource().stream()
-                        .anyMatch(source ->
-                                place.matcher(source.getUri().toString()).find()));
-    }
 
     private static ArchCondition<JavaClass> resideInAPackageMarkedNullMarked() {
         return new ArchCondition<>("reside in a package whose package-info.java is @NullMarked") {

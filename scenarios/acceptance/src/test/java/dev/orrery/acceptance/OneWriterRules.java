@@ -19,7 +19,7 @@ final class OneWriterRules {
             "reports.chart.Fonts",
             "reports.keys.KeyStore",
             "scenarios.export.TraceFormat",
-            "scenarios.rerun.RunPair",
+            "scenarios.diff.RunPair",
             "scenarios.bench.(ProcessWork|RaftBenchmarks|ReportBenchmarks)",
             "junit.Determinism",
             "programs.(FlakyService|rewrite.(AgentLoader|ClassStore|ProgramAgent))",
