@@ -89,7 +89,12 @@ final class FirstTierTest {
         Stream<Path> libraries = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(Path::of)
                 .filter(jar -> jar.startsWith(downloaded) && !jar.startsWith(downloaded.resolve("dev/orrery")));
-        Stream<Path> built = clone.succeeds(clone.sources(), "find . -name '*.jar' -path '*/target/*' ! -name 'original-*' ! -path '*/previous/*'").out().lines().map(clone.sources()::resolve);
+        Stream<Path> built = clone.succeeds(
+                        clone.sources(),
+                        "find . -name '*.jar' -path '*/target/*' ! -name 'original-*' ! -path '*/previous/*'")
+                .out()
+                .lines()
+                .map(clone.sources()::resolve);
         return Stream.concat(built, libraries).map(Path::toString).collect(Collectors.joining(File.pathSeparator));
     }
 }

@@ -50,7 +50,8 @@ final class ModuleRules {
             modules = modules.layer(module).definedBy(builtIn(module));
         }
         for (String module : usable.keySet()) {
-            modules = modules.whereLayer(module).mayOnlyAccessLayers(usable.get(module).toArray(String[]::new));
+            modules = modules.whereLayer(module)
+                    .mayOnlyAccessLayers(usable.get(module).toArray(String[]::new));
         }
         modules.ensureAllClassesAreContainedInArchitecture().check(product);
     }
