@@ -91,41 +91,45 @@ public final class RealEtcdLock extends RealLock {
 
     private static void execute(
             EtcdConnection etcd, StoreMessage request, long deadline, Consumer<Result<Boolean>> done) {
-        if (request instanceof StoreMessage.SetIfAbsent set) {
-            String key = "{\"key\":" + EtcdConnection.bytes(KEY);
-            String create = "{\"compare\":[" + key
-                    + ",\"target\":\"CREATE\",\"create_revision\":0}],\"success\":[{\"request_put\":" + key
-                    + ",\"value\":" + EtcdConnection.bytes(set.value()) + ",\"lease\":" + lease(set.value()) + "}}]}";
-            etcd.call(
-                    "lease/grant",
-                    "{\"ID\":" + lease(set.value()) + ",\"TTL\":" + (set.ttl() + SECOND - 1) / SECOND + "}",
-                    deadline,
-                    grant -> {
-                        if (grant.value() == null) {
-                            done.accept(Result.failed(grant.error()));
-                        } else {
-                            etcd.call(
-                                    "kv/txn",
-                                    create,
-                                    deadline,
-                                    result -> done.accept(result.then(txn ->
-                                            Result.of(txn.path("succeeded").asBoolean(false)))));
-                        }
-                    });
-        } else if (request instanceof StoreMessage.Prolong prolong) {
+        switch (request) {
+            case StoreMessage.SetIfAbsent set -> {
+                String key = "{\"key\":" + EtcdConnection.bytes(KEY);
+                String create = "{\"compare\":[" + key
+                        + ",\"target\":\"CREATE\",\"create_revision\":0}],\"success\":[{\"request_put\":" + key
+                        + ",\"value\":" + EtcdConnection.bytes(set.value()) + ",\"lease\":" + lease(set.value())
+                        + "}}]}";
+                etcd.call(
+                        "lease/grant",
+                        "{\"ID\":" + lease(set.value()) + ",\"TTL\":" + (set.ttl() + SECOND - 1) / SECOND + "}",
+                        deadline,
+                        grant -> {
+                            if (grant.value() == null) {
+                                done.accept(Result.failed(grant.error()));
+                            } else {
+                                etcd.call(
+                                        "kv/txn",
+                                        create,
+                                        deadline,
+                                        result -> done.accept(result.then(txn ->
+                                                Result.of(txn.path("succeeded").asBoolean(false)))));
+                            }
+                        });
+            }
             // The response for an expired lease has no TTL.
-            etcd.call(
-                    "lease/keepalive",
-                    "{\"ID\":" + lease(prolong.value()) + "}",
-                    deadline,
-                    result -> done.accept(
-                            result.then(lease -> Result.of(lease.path("TTL").asLong(0) > 0))));
-        } else {
-            etcd.call(
-                    "lease/revoke",
-                    "{\"ID\":" + lease(((StoreMessage.CompareAndDelete) request).value()) + "}",
-                    deadline,
-                    result -> done.accept(result.then(revoked -> Result.of(true))));
+            case StoreMessage.Prolong prolong ->
+                etcd.call(
+                        "lease/keepalive",
+                        "{\"ID\":" + lease(prolong.value()) + "}",
+                        deadline,
+                        result -> done.accept(
+                                result.then(lease -> Result.of(lease.path("TTL").asLong(0) > 0))));
+            case StoreMessage.CompareAndDelete delete ->
+                etcd.call(
+                        "lease/revoke",
+                        "{\"ID\":" + lease(delete.value()) + "}",
+                        deadline,
+                        result -> done.accept(result.then(revoked -> Result.of(true))));
+            case StoreMessage.StoreAnswer _ -> throw new IllegalArgumentException("not a request: " + request);
         }
     }
 

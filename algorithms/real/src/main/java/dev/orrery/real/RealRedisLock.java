@@ -120,19 +120,20 @@ public final class RealRedisLock extends RealLock {
     }
 
     private static String command(StoreMessage request) {
-        if (request instanceof StoreMessage.SetIfAbsent set) {
-            return Resp.command("SET", KEY, set.value(), "NX", "PX", Math.max(1, set.ttl() / MILLISECOND));
-        }
-        if (request instanceof StoreMessage.Prolong prolong) {
-            return Resp.command(
-                    "EVAL",
-                    IF_OWN + "('pexpire', KEYS[1], ARGV[2])",
-                    1,
-                    KEY,
-                    prolong.value(),
-                    Math.max(1, prolong.ttl() / MILLISECOND));
-        }
-        return Resp.command(
-                "EVAL", IF_OWN + "('del', KEYS[1])", 1, KEY, ((StoreMessage.CompareAndDelete) request).value());
+        return switch (request) {
+            case StoreMessage.SetIfAbsent set ->
+                Resp.command("SET", KEY, set.value(), "NX", "PX", Math.max(1, set.ttl() / MILLISECOND));
+            case StoreMessage.Prolong prolong ->
+                Resp.command(
+                        "EVAL",
+                        IF_OWN + "('pexpire', KEYS[1], ARGV[2])",
+                        1,
+                        KEY,
+                        prolong.value(),
+                        Math.max(1, prolong.ttl() / MILLISECOND));
+            case StoreMessage.CompareAndDelete delete ->
+                Resp.command("EVAL", IF_OWN + "('del', KEYS[1])", 1, KEY, delete.value());
+            case StoreMessage.StoreAnswer _ -> throw new IllegalArgumentException("not a request: " + request);
+        };
     }
 }

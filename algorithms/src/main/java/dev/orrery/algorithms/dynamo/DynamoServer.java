@@ -190,22 +190,22 @@ public final class DynamoServer implements Process {
             return;
         }
         replica.heardOf(from);
-        if (message instanceof Gossip heard) {
-            membership.receive(from, heard);
-        } else if (message instanceof Views views) {
-            membership.adopt(views.views());
-        } else if (message instanceof UnderView underView && membership.agrees(from, underView)) {
-            if (underView instanceof Roots roots) {
-                antiEntropy.receive(from, roots);
-            } else if (underView instanceof Forget everywhere) {
-                antiEntropy.receive(everywhere);
-            } else if (underView instanceof Children children) {
-                antiEntropy.receive(from, children);
-            } else if (underView instanceof Exchange exchange) {
-                antiEntropy.receive(from, exchange);
-            } else if (underView instanceof Write write) {
-                replica.store(write.object());
-            }
+        switch (message) {
+            case Gossip heard -> membership.receive(from, heard);
+            case Views views -> membership.adopt(views.views());
+            case UnderView underView when membership.agrees(from, underView) -> take(from, underView);
+            default -> {}
+        }
+    }
+
+    private void take(NodeId from, UnderView underView) {
+        switch (underView) {
+            case Roots roots -> antiEntropy.receive(from, roots);
+            case Forget everywhere -> antiEntropy.receive(everywhere);
+            case Children children -> antiEntropy.receive(from, children);
+            case Exchange exchange -> antiEntropy.receive(from, exchange);
+            case Write write -> replica.store(write.object());
+            case Read _, Fetch _ -> {}
         }
     }
 
@@ -230,25 +230,27 @@ public final class DynamoServer implements Process {
         }
         replica.requests++;
         replica.heardOf(from);
-        if (request instanceof Get get) {
-            coordinator.receive(get, reply);
-        } else if (request instanceof Put put) {
-            coordinator.receive(from, put, reply);
-        } else if (request instanceof UnderView underView) {
-            answer(from, underView, reply);
+        switch (request) {
+            case Get get -> coordinator.receive(get, reply);
+            case Put put -> coordinator.receive(from, put, reply);
+            case UnderView underView -> answer(from, underView, reply);
+            default -> {}
         }
     }
 
     private void answer(NodeId from, UnderView underView, Reply reply) {
         if (!membership.agrees(from, underView)) {
             reply.with(new OtherView(replica.ownership().epoch()));
-        } else if (underView instanceof Read read) {
-            boolean ready = isReady(read.key());
-            reply.with(ready ? new Known(replica.known(read.key())) : new StillFetching());
-        } else if (underView instanceof Write write) {
-            store(write, reply);
-        } else if (underView instanceof Fetch fetch) {
-            transfer.receive(fetch, reply);
+        } else {
+            switch (underView) {
+                case Read read -> {
+                    boolean ready = isReady(read.key());
+                    reply.with(ready ? new Known(replica.known(read.key())) : new StillFetching());
+                }
+                case Write write -> store(write, reply);
+                case Fetch fetch -> transfer.receive(fetch, reply);
+                case Roots _, Children _, Exchange _, Forget _ -> {}
+            }
         }
     }
 

@@ -196,15 +196,14 @@ final class KeyTransfer {
             if (!quorum.isOpen()) {
                 return;
             }
-            if (answer instanceof Batch batch) {
-                take(batch);
-            } else if (answer instanceof NeverServed) {
-                askEarlierOwners();
-            } else {
-                if (answer instanceof OtherView other) {
+            switch (answer) {
+                case Batch batch -> take(batch);
+                case NeverServed _ -> askEarlierOwners();
+                case OtherView other -> {
                     membership.compare(node, other.epoch());
+                    retryLater();
                 }
-                retryLater();
+                default -> retryLater();
             }
         }
 

@@ -203,18 +203,20 @@ abstract class Round {
             if (startedIn != generation) {
                 return;
             }
-            if (answer instanceof OtherView other) {
-                membership.compare(receiver, other.epoch());
-                if (++attempts < MAX_ATTEMPTS) {
-                    replica.host.after("ask-again", ANOTHER_VIEW_NANOS << attempts, this::send);
-                } else {
-                    close();
+            switch (answer) {
+                case OtherView other -> {
+                    membership.compare(receiver, other.epoch());
+                    if (++attempts < MAX_ATTEMPTS) {
+                        replica.host.after("ask-again", ANOTHER_VIEW_NANOS << attempts, this::send);
+                    } else {
+                        close();
+                    }
                 }
-            } else if (answer instanceof StillFetching) {
-                close();
-            } else {
-                take(receiver, answer);
-                Round.this.answered();
+                case StillFetching _ -> close();
+                default -> {
+                    take(receiver, answer);
+                    Round.this.answered();
+                }
             }
         }
 

@@ -78,35 +78,38 @@ public final class ByteWriter {
      * @throws IllegalArgumentException if it has another type
      */
     public void putValue(@Nullable Object value) {
-        if (value == null) {
-            putByte(Tags.NULL);
-        } else if (value instanceof Long number) {
-            int at = reserve(1 + Long.BYTES);
-            bytes[at] = Tags.LONG;
-            LONG.set(bytes, at + 1, (long) number);
-        } else if (value instanceof Boolean flag) {
-            putByte(flag ? Tags.TRUE : Tags.FALSE);
-        } else if (value instanceof Integer number) {
-            putByte(Tags.INTEGER);
-            putInt(number);
-        } else if (value instanceof String text) {
-            putByte(Tags.STRING);
-            putString(text);
-        } else if (value instanceof CompareAndSet change) {
-            putByte(Tags.COMPARE_AND_SET);
-            putValue(change.from());
-            putValue(change.to());
-        } else if (value instanceof EncodedList list) {
-            putAll(list.bytes());
-        } else if (value instanceof List<?> list) {
-            putByte(Tags.LIST);
-            putInt(list.size());
-            for (int i = 0; i < list.size(); i++) {
-                putValue(list.get(i));
+        switch (value) {
+            case null -> putByte(Tags.NULL);
+            case Long number -> {
+                int at = reserve(1 + Long.BYTES);
+                bytes[at] = Tags.LONG;
+                LONG.set(bytes, at + 1, (long) number);
             }
-        } else {
-            throw new IllegalArgumentException(
-                    "cannot encode a " + value.getClass().getSimpleName());
+            case Boolean flag -> putByte(flag ? Tags.TRUE : Tags.FALSE);
+            case Integer number -> {
+                putByte(Tags.INTEGER);
+                putInt(number);
+            }
+            case String text -> {
+                putByte(Tags.STRING);
+                putString(text);
+            }
+            case CompareAndSet change -> {
+                putByte(Tags.COMPARE_AND_SET);
+                putValue(change.from());
+                putValue(change.to());
+            }
+            case EncodedList list -> putAll(list.bytes());
+            case List<?> list -> {
+                putByte(Tags.LIST);
+                putInt(list.size());
+                for (int i = 0; i < list.size(); i++) {
+                    putValue(list.get(i));
+                }
+            }
+            default ->
+                throw new IllegalArgumentException(
+                        "cannot encode a " + value.getClass().getSimpleName());
         }
     }
 
@@ -132,22 +135,20 @@ public final class ByteWriter {
 
     /** Returns the number of bytes that {@link #putValue} writes; an estimate if a string is not ASCII. */
     public static int sizeOf(@Nullable Object value) {
-        if (value instanceof Long) {
-            return 1 + Long.BYTES;
-        } else if (value instanceof Integer) {
-            return 1 + Integer.BYTES;
-        } else if (value instanceof String text) {
-            return 1 + Integer.BYTES + text.length();
-        } else if (value instanceof CompareAndSet change) {
-            return 1 + sizeOf(change.from()) + sizeOf(change.to());
-        } else if (value instanceof List<?> list) {
-            int size = 1 + Integer.BYTES;
-            for (Object element : list) {
-                size += sizeOf(element);
+        return switch (value) {
+            case Long _ -> 1 + Long.BYTES;
+            case Integer _ -> 1 + Integer.BYTES;
+            case String text -> 1 + Integer.BYTES + text.length();
+            case CompareAndSet change -> 1 + sizeOf(change.from()) + sizeOf(change.to());
+            case List<?> list -> {
+                int size = 1 + Integer.BYTES;
+                for (Object element : list) {
+                    size += sizeOf(element);
+                }
+                yield size;
             }
-            return size;
-        }
-        return 1;
+            case null, default -> 1;
+        };
     }
 
     /** The number of bytes written since the last {@link #clear}. */

@@ -256,16 +256,18 @@ final class Proxy implements Server {
 
         @Override
         public void answered(Message answer) {
-            if (answer instanceof Unavailable) {
-                fail(AttemptFailure.ERROR_RESPONSE);
-            } else if (!(answer instanceof Served served)) {
-                broke();
-            } else if (open.remove(this)) {
-                entry.end(served.lookup());
-                policy.completed(server, host.clock().monotonic() - sentAt, /* succeeded= */ true);
-                addLoad(server, -1);
-                server.succeeded();
-                exchange.reply().with(served);
+            switch (answer) {
+                case Unavailable _ -> fail(AttemptFailure.ERROR_RESPONSE);
+                case Served served -> {
+                    if (open.remove(this)) {
+                        entry.end(served.lookup());
+                        policy.completed(server, host.clock().monotonic() - sentAt, /* succeeded= */ true);
+                        addLoad(server, -1);
+                        server.succeeded();
+                        exchange.reply().with(served);
+                    }
+                }
+                default -> broke();
             }
         }
 

@@ -35,11 +35,14 @@ public final class Outbox {
             holds(message.term() <= persistent.currentTerm(), "a server speaks only of terms that it has reached");
             announcedTerm = Math.max(announcedTerm, message.term());
         }
-        if (message instanceof RequestVoteReply reply && reply.voteGranted()) {
-            announceVote(reply.term(), to);
-            host.note("vote-given", "term", reply.term());
-        } else if (message instanceof RequestVote request) {
-            announceVote(request.term(), host.self());
+        switch (message) {
+            case RequestVoteReply reply
+            when reply.voteGranted() -> {
+                announceVote(reply.term(), to);
+                host.note("vote-given", "term", reply.term());
+            }
+            case RequestVote request -> announceVote(request.term(), host.self());
+            default -> {}
         }
         host.send(to, message);
     }

@@ -122,16 +122,14 @@ public final class RaftServer implements Process, RaftState, TrackedProcess {
         }
         // The JVM caches one interface test per class, and the simulator has just tested for Message.
         // Testing the two frequent messages by class keeps the threads of a sweep from rewriting that cache.
-        if (message instanceof RaftMessage.AppendEntries request) {
-            inbox.receive(from, request);
-        } else if (message instanceof RaftMessage.AppendEntriesReply reply) {
-            inbox.receive(from, reply);
-        } else if (message instanceof RaftMessage rpc) {
-            inbox.receive(from, rpc);
-        } else if (message instanceof ClientRequest request
-                && !watches.take(from, request.command())
-                && !connections.serve(from, request, running)) {
-            running.clientRequest(from, request);
+        switch (message) {
+            case RaftMessage.AppendEntries request -> inbox.receive(from, request);
+            case RaftMessage.AppendEntriesReply reply -> inbox.receive(from, reply);
+            case RaftMessage rpc -> inbox.receive(from, rpc);
+            case ClientRequest request
+            when !watches.take(from, request.command()) && !connections.serve(from, request, running) ->
+                running.clientRequest(from, request);
+            default -> {}
         }
         blockingStorage.flush();
     }

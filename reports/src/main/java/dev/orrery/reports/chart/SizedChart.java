@@ -38,32 +38,41 @@ record SizedChart(JFreeChart chart, int width, int height) {
 
     static SizedChart of(Plot plot, String title, ChartMode mode, double width) {
         Theme theme = new Theme(mode);
-        if (plot instanceof BarPlot bars) {
-            BarLayout layout = BarLayout.of(bars, width);
-            CategoryPlot drawn = new BarChart(bars, layout, theme).plot();
-            Legend legend = new Legend(
-                    plot.legend(),
-                    bars.groups().size(),
-                    i -> drawn.getRenderer().getItemPaint(i, 0),
-                    theme);
-            return of(title, legend, drawn, width, layout.height() + XyCharts.AXIS_HEIGHT);
-        }
-        if (plot instanceof LinePlot lines) {
-            LineLayout layout = LineLayout.of(lines, width);
-            XYPlot drawn = XyCharts.lines(layout, theme);
-            Legend legend = new Legend(
-                    plot.legend(),
-                    lines.lines().size(),
-                    i -> drawn.getRenderer(i).getItemPaint(0, 0),
-                    theme);
-            return of(title, legend, drawn, width, layout.height() + XyCharts.AXIS_HEIGHT);
-        }
+        return switch (plot) {
+            case BarPlot bars -> {
+                BarLayout layout = BarLayout.of(bars, width);
+                CategoryPlot drawn = new BarChart(bars, layout, theme).plot();
+                Legend legend = new Legend(
+                        plot.legend(),
+                        bars.groups().size(),
+                        i -> drawn.getRenderer().getItemPaint(i, 0),
+                        theme);
+                yield of(title, legend, drawn, width, layout.height() + XyCharts.AXIS_HEIGHT);
+            }
+            case LinePlot lines -> {
+                LineLayout layout = LineLayout.of(lines, width);
+                XYPlot drawn = XyCharts.lines(layout, theme);
+                Legend legend = new Legend(
+                        plot.legend(),
+                        lines.lines().size(),
+                        i -> drawn.getRenderer(i).getItemPaint(0, 0),
+                        theme);
+                yield of(title, legend, drawn, width, layout.height() + XyCharts.AXIS_HEIGHT);
+            }
+            case CirclePlot circles ->
+                of(
+                        title,
+                        new Legend(plot.legend(), theme),
+                        XyCharts.circles(circles, width, theme),
+                        width,
+                        CirclePlot.HEIGHT);
+            case HeatPlot heat -> lanes(plot, title, LaneLayout.of(heat, width), theme, width);
+            case SpanPlot spans -> lanes(plot, title, LaneLayout.of(spans, width), theme, width);
+        };
+    }
+
+    private static SizedChart lanes(Plot plot, String title, LaneLayout layout, Theme theme, double width) {
         Legend legend = new Legend(plot.legend(), theme);
-        if (plot instanceof CirclePlot circles) {
-            return of(title, legend, XyCharts.circles(circles, width, theme), width, CirclePlot.HEIGHT);
-        }
-        LaneLayout layout =
-                plot instanceof HeatPlot heat ? LaneLayout.of(heat, width) : LaneLayout.of((SpanPlot) plot, width);
         return of(title, legend, XyCharts.lanes(layout, theme), width, layout.height() + XyCharts.AXIS_HEIGHT);
     }
 

@@ -95,16 +95,14 @@ final class Theme {
 
     /** Returns the fill of an area, or the colour of a pen. */
     Paint paint(Style style) {
-        if (style instanceof Pen pen) {
-            return translucent(colour(pen.hue()), pen.mark() == Mark.DOT ? 0.5 : 1);
-        }
-        if (style instanceof Tint tint) {
-            return translucent(new Color(tint.rgb()), tint.opacity());
-        }
-        Area area = (Area) style;
-        return switch (area.texture()) {
-            case PLAIN, OUTLINED -> translucent(colour(area.hue()), area.opacity());
-            case HATCHED, CROSSED -> hatches.computeIfAbsent(area, this::hatch);
+        return switch (style) {
+            case Pen pen -> translucent(colour(pen.hue()), pen.mark() == Mark.DOT ? 0.5 : 1);
+            case Tint tint -> translucent(new Color(tint.rgb()), tint.opacity());
+            case Area area ->
+                switch (area.texture()) {
+                    case PLAIN, OUTLINED -> translucent(colour(area.hue()), area.opacity());
+                    case HATCHED, CROSSED -> hatches.computeIfAbsent(area, this::hatch);
+                };
         };
     }
 

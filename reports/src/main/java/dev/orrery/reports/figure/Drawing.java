@@ -91,21 +91,24 @@ final class Drawing {
     }
 
     private static String css(Style style) {
-        if (style instanceof Pen pen) {
-            String dashes = pen.dashes().lengths().stream().map(String::valueOf).collect(Collectors.joining(" "));
-            return "fill:none;stroke:" + StyleSheet.colour(pen.hue()) + ";stroke-width:1.8;stroke-linejoin:round"
-                    + (dashes.isEmpty() ? "" : ";stroke-dasharray:" + dashes);
-        }
-        if (style instanceof Tint tint) {
-            return "fill:#" + HexFormat.of().toHexDigits(tint.rgb(), 6) + opacity(tint.opacity());
-        }
-        Area area = (Area) style;
-        String colour = StyleSheet.colour(area.hue());
-        String outline = ";stroke:" + colour + ";stroke-width:.8";
-        return switch (area.texture()) {
-            case PLAIN -> "fill:" + colour + opacity(area.opacity());
-            case OUTLINED -> "fill:" + colour + opacity(area.opacity()) + outline;
-            case HATCHED, CROSSED -> "fill:url(#" + StyleSheet.pattern(area.texture(), area.hue()) + ")" + outline;
+        return switch (style) {
+            case Pen pen -> {
+                String dashes =
+                        pen.dashes().lengths().stream().map(String::valueOf).collect(Collectors.joining(" "));
+                yield "fill:none;stroke:" + StyleSheet.colour(pen.hue()) + ";stroke-width:1.8;stroke-linejoin:round"
+                        + (dashes.isEmpty() ? "" : ";stroke-dasharray:" + dashes);
+            }
+            case Tint tint -> "fill:#" + HexFormat.of().toHexDigits(tint.rgb(), 6) + opacity(tint.opacity());
+            case Area area -> {
+                String colour = StyleSheet.colour(area.hue());
+                String outline = ";stroke:" + colour + ";stroke-width:.8";
+                yield switch (area.texture()) {
+                    case PLAIN -> "fill:" + colour + opacity(area.opacity());
+                    case OUTLINED -> "fill:" + colour + opacity(area.opacity()) + outline;
+                    case HATCHED, CROSSED ->
+                        "fill:url(#" + StyleSheet.pattern(area.texture(), area.hue()) + ")" + outline;
+                };
+            }
         };
     }
 

@@ -14,15 +14,12 @@ public final class PlotFigure {
 
     /** Draws a plot that is {@code width} pixels wide. */
     public static Figure of(Plot plot, double width) {
-        if (plot instanceof BarPlot bars) {
-            return BarsFigure.of(bars, width);
-        } else if (plot instanceof LinePlot lines) {
-            return LinesFigure.of(lines, width);
-        } else if (plot instanceof HeatPlot heat) {
-            return LanesFigure.of(heat, LaneLayout.of(heat, width), width);
-        } else if (plot instanceof SpanPlot spans) {
-            return LanesFigure.of(spans, LaneLayout.of(spans, width), width);
-        }
-        return CirclesFigure.of((CirclePlot) plot, width);
+        return switch (plot) {
+            case BarPlot bars -> BarsFigure.of(bars, width);
+            case LinePlot lines -> LinesFigure.of(lines, width);
+            case HeatPlot heat -> LanesFigure.of(heat, LaneLayout.of(heat, width), width);
+            case SpanPlot spans -> LanesFigure.of(spans, LaneLayout.of(spans, width), width);
+            case CirclePlot circles -> CirclesFigure.of(circles, width);
+        };
     }
 }

@@ -18,10 +18,10 @@ final class LockSection {
     private LockSection() {}
 
     static void write(PageFrame frame, RunResult result) {
-        if (result.lock() instanceof Leadership leaders) {
-            leaders(frame, leaders);
-        } else if (result.lock() instanceof JobRuns job) {
-            job(frame, job);
+        switch (result.lock()) {
+            case Leadership leaders -> leaders(frame, leaders);
+            case JobRuns job -> job(frame, job);
+            case null -> {}
         }
     }
 

@@ -30,17 +30,15 @@ final class ExhibitPlots {
 
     /** Returns the chart of an exhibit that is not a table. */
     static Plot of(Exhibit exhibit, RunResult result) {
-        if (exhibit instanceof Bars bars) {
-            return bars(bars);
-        }
-        if (exhibit instanceof Curves curves) {
-            return curves(curves, RunTime.axis(result), result.extent().virtualNanos());
-        }
-        if (exhibit instanceof HeatMap heat) {
-            return heat(heat, RunTime.axis(result), result.extent().virtualNanos());
-        }
-        Circles circles = (Circles) exhibit;
-        return new CirclePlot(circles.name(), circles.title(), circles.circles());
+        return switch (exhibit) {
+            case Bars bars -> bars(bars);
+            case Curves curves ->
+                curves(curves, RunTime.axis(result), result.extent().virtualNanos());
+            case HeatMap heat ->
+                heat(heat, RunTime.axis(result), result.extent().virtualNanos());
+            case Circles circles -> new CirclePlot(circles.name(), circles.title(), circles.circles());
+            case Exhibit.Table _ -> throw new IllegalArgumentException("a table is not a plot: " + exhibit.name());
+        };
     }
 
     private static Plot bars(Bars bars) {

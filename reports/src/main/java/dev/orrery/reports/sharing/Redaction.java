@@ -76,34 +76,43 @@ public final class Redaction {
 
     /** Returns a node as YAML without its private values, which it collects. */
     private String write(YamlNode node, String path, int depth) {
-        if (node instanceof Mapping mapping) {
-            List<String> entries = new ArrayList<>();
-            for (YamlNode.Entry entry : mapping.entries()) {
-                String key = entry.key().text();
-                boolean isAssignment = path.endsWith("/environment") && key.contains("=");
-                entries.add(
-                        isAssignment
-                                ? write(entry.key(), path, depth + 1)
-                                : key + ": " + write(entry.value(), path + "/" + key, depth + 1));
-            }
-            String line = "\n" + "  ".repeat(depth);
-            return depth < 2 ? line + String.join(line, entries) : "{" + String.join(", ", entries) + "}";
+        return switch (node) {
+            case Mapping mapping -> writeMapping(mapping, path, depth);
+            case Sequence list -> writeList(list, path, depth);
+            case Scalar scalar -> writeScalar(scalar, path);
+        };
+    }
+
+    private String writeMapping(Mapping mapping, String path, int depth) {
+        List<String> entries = new ArrayList<>();
+        for (YamlNode.Entry entry : mapping.entries()) {
+            String key = entry.key().text();
+            boolean isAssignment = path.endsWith("/environment") && key.contains("=");
+            entries.add(
+                    isAssignment
+                            ? write(entry.key(), path, depth + 1)
+                            : key + ": " + write(entry.value(), path + "/" + key, depth + 1));
         }
-        if (node instanceof Sequence list) {
-            isRewritten |= SCRIPT.matcher(path).matches();
-            if (path.matches("/workload/(arrivals|keys/names)")) {
-                list.texts()
-                        .forEach(
-                                item -> addKey(path.endsWith("names") ? item : item.replaceFirst("(\\S+ ?){1,2}", "")));
-                isRewritten = true;
-                return "[" + list.items().size() + " hidden]";
-            }
-            return list.items().stream()
-                    .limit(isCollected && SCRIPT.matcher(path).matches() ? 1 : Long.MAX_VALUE)
-                    .map(item -> write(item, path, depth + 1))
-                    .collect(Collectors.joining(", ", "[", "]"));
+        String line = "\n" + "  ".repeat(depth);
+        return depth < 2 ? line + String.join(line, entries) : "{" + String.join(", ", entries) + "}";
+    }
+
+    private String writeList(Sequence list, String path, int depth) {
+        isRewritten |= SCRIPT.matcher(path).matches();
+        if (path.matches("/workload/(arrivals|keys/names)")) {
+            list.texts()
+                    .forEach(item -> addKey(path.endsWith("names") ? item : item.replaceFirst("(\\S+ ?){1,2}", "")));
+            isRewritten = true;
+            return "[" + list.items().size() + " hidden]";
         }
-        String text = ((Scalar) node).text();
+        return list.items().stream()
+                .limit(isCollected && SCRIPT.matcher(path).matches() ? 1 : Long.MAX_VALUE)
+                .map(item -> write(item, path, depth + 1))
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    private String writeScalar(Scalar scalar, String path) {
+        String text = scalar.text();
         String shown = text;
         if (path.endsWith("/environment")) {
             String name = text.split("=", 2)[0];
@@ -127,7 +136,7 @@ public final class Redaction {
             shown = FREE_TEXT.matcher(path).matches() ? inText(shown) : withoutKeys(shown);
             isRewritten |= !shown.equals(text);
         }
-        return ((Scalar) node).plain() && shown.equals(text) ? text : Flow.quoted(shown);
+        return scalar.plain() && shown.equals(text) ? text : Flow.quoted(shown);
     }
 
     /** Returns a command without its arguments, any of which may be a secret. */

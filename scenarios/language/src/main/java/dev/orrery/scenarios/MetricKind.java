@@ -299,26 +299,29 @@ public enum MetricKind {
 
     /** Returns the value of this metric between two virtual times in nanoseconds; empty if the workload has nothing to measure for it. */
     public Optional<BigDecimal> of(LockUsage usage, long from, long until) {
-        Optional<Long> value = Optional.empty();
-        if (usage instanceof Leadership leaders && !leaders.terms().isEmpty()) {
-            value = switch (this) {
-                case TAKEOVER -> leaders.longestTakeover(from, until).map(Leadership.Takeover::nanos);
-                case SEVERAL_HOLDERS ->
-                    // A run that stops at the start of an overlap says nothing about its length.
-                    Optional.of(leaders.twoLeaders(from, until))
-                            .filter(nanos -> nanos > 0
-                                    || leaders.twoLeadersSince()
-                                            .filter(since -> since <= until)
-                                            .isEmpty());
-                case NEEDLESS_LOSSES ->
-                    Optional.of((long) leaders.needlessLosses(from, until).size());
-                default -> Optional.empty();
-            };
-        } else if (usage instanceof JobRuns job && (this == DUPLICATE_RUNS || this == MISSED_PERIODS)) {
-            value = Optional.of(job.between(from, until))
-                    .filter(runs -> !runs.periods().isEmpty())
-                    .map(runs -> this == DUPLICATE_RUNS ? runs.duplicates() : runs.missed());
-        }
+        Optional<Long> value = switch (usage) {
+            case Leadership leaders
+            when !leaders.terms().isEmpty() ->
+                switch (this) {
+                    case TAKEOVER -> leaders.longestTakeover(from, until).map(Leadership.Takeover::nanos);
+                    case SEVERAL_HOLDERS ->
+                        // A run that stops at the start of an overlap says nothing about its length.
+                        Optional.of(leaders.twoLeaders(from, until))
+                                .filter(nanos -> nanos > 0
+                                        || leaders.twoLeadersSince()
+                                                .filter(since -> since <= until)
+                                                .isEmpty());
+                    case NEEDLESS_LOSSES ->
+                        Optional.of((long) leaders.needlessLosses(from, until).size());
+                    default -> Optional.empty();
+                };
+            case JobRuns job
+            when this == DUPLICATE_RUNS || this == MISSED_PERIODS ->
+                Optional.of(job.between(from, until))
+                        .filter(runs -> !runs.periods().isEmpty())
+                        .map(runs -> this == DUPLICATE_RUNS ? runs.duplicates() : runs.missed());
+            case Leadership _, JobRuns _ -> Optional.empty();
+        };
         return value.map(BigDecimal::valueOf);
     }
 

@@ -122,24 +122,25 @@ public final class Secrets {
     }
 
     private @Nullable Object inValue(@Nullable Object raw, Predicate<String> stays) {
-        if (raw instanceof String text) {
-            return replace(text, (at, value) -> !stays.test(value));
-        } else if (raw instanceof CompareAndSet change) {
-            return new CompareAndSet(inValue(change.from(), stays), inValue(change.to(), stays));
-        } else if (raw instanceof List<?> list) {
-            return list.stream()
-                    .<@Nullable Object>map(element -> inValue(element, stays))
-                    .toList();
-        } else if (raw instanceof Set<?> set) {
-            Set<@Nullable Object> shown = new LinkedHashSet<>();
-            set.forEach(element -> shown.add(inValue(element, stays)));
-            return shown;
-        } else if (raw instanceof Map<?, ?> map) {
-            Map<@Nullable Object, @Nullable Object> shown = new LinkedHashMap<>();
-            map.forEach((key, value) -> shown.put(inValue(key, stays), inValue(value, stays)));
-            return shown;
-        }
-        return raw;
+        return switch (raw) {
+            case String text -> replace(text, (at, value) -> !stays.test(value));
+            case CompareAndSet change -> new CompareAndSet(inValue(change.from(), stays), inValue(change.to(), stays));
+            case List<?> list ->
+                list.stream()
+                        .<@Nullable Object>map(element -> inValue(element, stays))
+                        .toList();
+            case Set<?> set -> {
+                Set<@Nullable Object> shown = new LinkedHashSet<>();
+                set.forEach(element -> shown.add(inValue(element, stays)));
+                yield shown;
+            }
+            case Map<?, ?> map -> {
+                Map<@Nullable Object, @Nullable Object> shown = new LinkedHashMap<>();
+                map.forEach((key, value) -> shown.put(inValue(key, stays), inValue(value, stays)));
+                yield shown;
+            }
+            case null, default -> raw;
+        };
     }
 
     /** Replaces the values in one pass, so that no value matches the name of another. */

@@ -103,19 +103,18 @@ final class JsonTrees {
 
     /** Returns a value of a workload as a tree. */
     static JsonNode of(@Nullable Object value) {
-        if (value == null) {
-            return NODES.nullNode();
-        } else if (value instanceof Long || value instanceof Integer) {
-            return NODES.numberNode(((Number) value).longValue());
-        } else if (value instanceof String text) {
-            return NODES.stringNode(text);
-        } else if (value instanceof Collection<?> elements) {
-            return NODES.arrayNode().addAll(elements.stream().map(JsonTrees::of).toList());
-        } else if (value instanceof Map<?, ?> members) {
-            ObjectNode object = NODES.objectNode();
-            members.forEach((name, member) -> object.set(String.valueOf(name), of(member)));
-            return object;
-        }
-        return JsonMapper.shared().valueToTree(value);
+        return switch (value) {
+            case null -> NODES.nullNode();
+            case Long _, Integer _ -> NODES.numberNode(((Number) value).longValue());
+            case String text -> NODES.stringNode(text);
+            case Collection<?> elements ->
+                NODES.arrayNode().addAll(elements.stream().map(JsonTrees::of).toList());
+            case Map<?, ?> members -> {
+                ObjectNode object = NODES.objectNode();
+                members.forEach((name, member) -> object.set(String.valueOf(name), of(member)));
+                yield object;
+            }
+            default -> JsonMapper.shared().valueToTree(value);
+        };
     }
 }

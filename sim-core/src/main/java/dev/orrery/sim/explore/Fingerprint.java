@@ -49,28 +49,23 @@ public final class Fingerprint {
      * @throws IllegalArgumentException if the value has any other type
      */
     public Fingerprint value(@Nullable Object value) {
-        if (value == null) {
-            number(NOTHING);
-        } else if (value instanceof NodeId node) {
-            number(permutation.of(node.index()));
-        } else if (value instanceof Number number) {
-            number(number.longValue());
-        } else if (value instanceof Boolean flag) {
-            flag(flag);
-        } else if (value instanceof CharSequence text) {
-            number(Mix.hash(text.toString()));
-        } else if (value instanceof Enum<?> word) {
-            number(Mix.hash(word.name()));
-        } else if (value instanceof byte[] bytes) {
-            number(bytes.length).number(Arrays.hashCode(bytes)).number(Mix.hash(Arrays.toString(bytes)));
-        } else if (value instanceof List<?> list) {
-            number(list.size());
-            list.forEach(this::value);
-        } else if (value instanceof Record record) {
-            record(record);
-        } else {
-            throw new IllegalArgumentException("a fingerprint cannot contain a "
-                    + value.getClass().getName() + ": add its fields as numbers, strings, records or lists");
+        switch (value) {
+            case null -> number(NOTHING);
+            case NodeId node -> number(permutation.of(node.index()));
+            case Number number -> number(number.longValue());
+            case Boolean flag -> flag(flag);
+            case CharSequence text -> number(Mix.hash(text.toString()));
+            case Enum<?> word -> number(Mix.hash(word.name()));
+            case byte[] bytes ->
+                number(bytes.length).number(Arrays.hashCode(bytes)).number(Mix.hash(Arrays.toString(bytes)));
+            case List<?> list -> {
+                number(list.size());
+                list.forEach(this::value);
+            }
+            case Record record -> record(record);
+            default ->
+                throw new IllegalArgumentException("a fingerprint cannot contain a "
+                        + value.getClass().getName() + ": add its fields as numbers, strings, records or lists");
         }
         return this;
     }

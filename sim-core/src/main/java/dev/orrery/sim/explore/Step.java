@@ -28,16 +28,13 @@ public sealed interface Step {
 
     /** Formats the step for {@link #parse}, such as {@code deliver 3} or {@code fire 0 0 election}. */
     default String text() {
-        if (this instanceof Deliver deliver) {
-            return "deliver " + deliver.message();
-        } else if (this instanceof Duplicate duplicate) {
-            return "duplicate " + duplicate.message();
-        } else if (this instanceof Drop drop) {
-            return "drop " + drop.message();
-        } else if (this instanceof Fire fire) {
-            return "fire " + fire.node() + " " + fire.ordinal() + " " + fire.timer();
-        }
-        return "crash " + ((Crash) this).node();
+        return switch (this) {
+            case Deliver(int message) -> "deliver " + message;
+            case Duplicate(int message) -> "duplicate " + message;
+            case Drop(int message) -> "drop " + message;
+            case Fire(int node, String timer, int ordinal) -> "fire " + node + " " + ordinal + " " + timer;
+            case Crash(int node) -> "crash " + node;
+        };
     }
 
     /**

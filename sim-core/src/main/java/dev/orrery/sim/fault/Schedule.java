@@ -40,13 +40,13 @@ final class Schedule {
         long key = draws.key(planned);
         FaultOutcome outcome = new FaultOutcome(outcomes.size(), planned);
         outcomes.add(outcome);
-        if (planned.timing() instanceof Timing.At at) {
-            context.agenda.begin(
-                    context.origin + at.time(), () -> begin(planned, null, Draws.occurrence(key, 0), outcome));
-        } else if (planned.timing() instanceof Timing.Every every) {
-            context.agenda.begin(context.origin + every.first(), () -> repeat(planned, every, key, 0, outcome));
-        } else if (planned.timing() instanceof Timing.When when) {
-            waiting.add(new Waiting(planned, when.trigger(), key, outcome));
+        switch (planned.timing()) {
+            case Timing.At at ->
+                context.agenda.begin(
+                        context.origin + at.time(), () -> begin(planned, null, Draws.occurrence(key, 0), outcome));
+            case Timing.Every every ->
+                context.agenda.begin(context.origin + every.first(), () -> repeat(planned, every, key, 0, outcome));
+            case Timing.When when -> waiting.add(new Waiting(planned, when.trigger(), key, outcome));
         }
     }
 

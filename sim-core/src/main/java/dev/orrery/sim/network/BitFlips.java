@@ -133,22 +133,20 @@ final class BitFlips {
     }
 
     private static @Nullable Object flipped(@Nullable Object value, RandomStream random) {
-        if (value instanceof Integer number) {
-            return number ^ (1 << random.below(Integer.SIZE));
-        }
-        if (value instanceof Long number) {
-            return number ^ (1L << random.below(Long.SIZE));
-        }
-        if (value instanceof byte[] bytes) {
-            byte[] copy = bytes.clone();
-            copy[random.below(copy.length)] ^= (byte) (1 << random.below(Byte.SIZE));
-            return copy;
-        }
-        if (value instanceof String text) {
-            char[] copy = text.toCharArray();
-            copy[random.below(copy.length)] ^= (char) (1 << random.below(BITS_OF_ASCII));
-            return new String(copy);
-        }
-        return value;
+        return switch (value) {
+            case Integer number -> number ^ (1 << random.below(Integer.SIZE));
+            case Long number -> number ^ (1L << random.below(Long.SIZE));
+            case byte[] bytes -> {
+                byte[] copy = bytes.clone();
+                copy[random.below(copy.length)] ^= (byte) (1 << random.below(Byte.SIZE));
+                yield copy;
+            }
+            case String text -> {
+                char[] copy = text.toCharArray();
+                copy[random.below(copy.length)] ^= (char) (1 << random.below(BITS_OF_ASCII));
+                yield new String(copy);
+            }
+            case null, default -> value;
+        };
     }
 }

@@ -70,32 +70,35 @@ public final class TraceLine {
     }
 
     private void writeReport(TraceLog log, long id, @Nullable Object object, JsonText out) {
-        if (object instanceof TraceRecorder.Role role) {
-            text("role", role.name(), out);
-        } else if (object instanceof String state) {
-            boolean term = state.equals("term");
-            out.raw(term ? "," : ",\"d\":{").string(state).raw(':').number(log.number(id));
-            out.raw(term ? "" : "}");
-        } else if (object instanceof TraceRecorder.Note note) {
-            text("event", note.event(), out);
-            if (!note.field().isEmpty()) {
-                out.raw(",\"d\":{")
-                        .string(note.field())
-                        .raw(':')
-                        .number(log.number(id))
-                        .raw('}');
+        switch (object) {
+            case TraceRecorder.Role role -> text("role", role.name(), out);
+            case String state -> {
+                boolean term = state.equals("term");
+                out.raw(term ? "," : ",\"d\":{").string(state).raw(':').number(log.number(id));
+                out.raw(term ? "" : "}");
             }
-        } else if (object instanceof Operation operation) {
-            writeOperation(log.kind(id), operation, out);
-        } else if (object instanceof DiskEvent disk) {
-            content("event", disk.text(), out);
-            text("disk", disk.what(), out);
-        } else if (object instanceof TracedFault fault) {
-            writeFault(fault, out);
-        } else if (object instanceof TraceRecorder.Violation violation) {
-            text("prop", violation.property(), out);
-            text("msg", violation.message(), out);
-            value("nodes", violation.nodes(), out);
+            case TraceRecorder.Note note -> {
+                text("event", note.event(), out);
+                if (!note.field().isEmpty()) {
+                    out.raw(",\"d\":{")
+                            .string(note.field())
+                            .raw(':')
+                            .number(log.number(id))
+                            .raw('}');
+                }
+            }
+            case Operation operation -> writeOperation(log.kind(id), operation, out);
+            case DiskEvent disk -> {
+                content("event", disk.text(), out);
+                text("disk", disk.what(), out);
+            }
+            case TracedFault fault -> writeFault(fault, out);
+            case TraceRecorder.Violation violation -> {
+                text("prop", violation.property(), out);
+                text("msg", violation.message(), out);
+                value("nodes", violation.nodes(), out);
+            }
+            case null, default -> {}
         }
     }
 

@@ -44,21 +44,18 @@ final class TraceWords {
     }
 
     private String report(long id, String node, @Nullable Object object) {
-        if (object instanceof TraceRecorder.Role role) {
-            return node + " is " + role.name();
-        } else if (object instanceof TraceRecorder.Note note) {
-            String number = note.field().isEmpty() ? "" : ", " + note.field() + " " + log.number(id);
-            return node + (note.isOutput() ? " " : " notes ") + note.event() + number;
-        } else if (object instanceof Operation operation) {
-            return operation(log.kind(id), operation);
-        } else if (object instanceof DiskEvent disk) {
-            return node + " " + log.filter.apply(disk.text());
-        } else if (object instanceof TracedFault fault) {
-            return "fault " + fault.id() + ", " + fault.op() + ": " + fault.what();
-        } else if (object instanceof TraceRecorder.Violation violation) {
-            return violation.property() + " is violated: " + violation.message();
-        }
-        return node + " has " + object + " " + log.number(id);
+        return switch (object) {
+            case TraceRecorder.Role role -> node + " is " + role.name();
+            case TraceRecorder.Note note -> {
+                String number = note.field().isEmpty() ? "" : ", " + note.field() + " " + log.number(id);
+                yield node + (note.isOutput() ? " " : " notes ") + note.event() + number;
+            }
+            case Operation operation -> operation(log.kind(id), operation);
+            case DiskEvent disk -> node + " " + log.filter.apply(disk.text());
+            case TracedFault fault -> "fault " + fault.id() + ", " + fault.op() + ": " + fault.what();
+            case TraceRecorder.Violation violation -> violation.property() + " is violated: " + violation.message();
+            case null, default -> node + " has " + object + " " + log.number(id);
+        };
     }
 
     private String operation(TraceKind kind, Operation operation) {

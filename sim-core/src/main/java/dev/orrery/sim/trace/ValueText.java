@@ -46,33 +46,19 @@ final class ValueText {
     }
 
     void write(@Nullable Object value, JsonText out) {
-        if (value == null) {
-            out.raw("null");
-        } else if (value instanceof String text) {
-            out.string(filter.apply(text));
-        } else if (value instanceof Long
-                || value instanceof Integer
-                || value instanceof Short
-                || value instanceof Byte) {
-            out.number(((Number) value).longValue());
-        } else if (value instanceof Boolean truth) {
-            out.raw(truth ? "true" : "false");
-        } else if (value instanceof NodeId node) {
-            out.string(node.name());
-        } else if (value instanceof SelfDescribingMessage message) {
-            writeContents(message.contents(), out);
-        } else if (value instanceof Record record) {
-            writeRecord(record, out);
-        } else if (value instanceof Enum<?> constant) {
-            out.string(constant.name());
-        } else if (value instanceof byte[] bytes) {
-            writeBytes(bytes, out);
-        } else if (value instanceof Map<?, ?> map) {
-            writeMap(map, out);
-        } else if (value instanceof Collection<?> values) {
-            writeCollection(values, out);
-        } else {
-            writeRare(value, out);
+        switch (value) {
+            case null -> out.raw("null");
+            case String text -> out.string(filter.apply(text));
+            case Long _, Integer _, Short _, Byte _ -> out.number(((Number) value).longValue());
+            case Boolean truth -> out.raw(truth ? "true" : "false");
+            case NodeId node -> out.string(node.name());
+            case SelfDescribingMessage message -> writeContents(message.contents(), out);
+            case Record record -> writeRecord(record, out);
+            case Enum<?> constant -> out.string(constant.name());
+            case byte[] bytes -> writeBytes(bytes, out);
+            case Map<?, ?> map -> writeMap(map, out);
+            case Collection<?> values -> writeCollection(values, out);
+            default -> writeRare(value, out);
         }
     }
 

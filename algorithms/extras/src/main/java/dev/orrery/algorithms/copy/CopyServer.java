@@ -174,19 +174,16 @@ final class CopyServer implements Process {
         if (open == null) {
             return;
         }
-        if (message instanceof ClientRequest request) {
-            serve(from, request.command(), open);
-        } else if (message instanceof Copy copy) {
-            copy(from, copy, open);
-        } else if (message instanceof Stored stored) {
-            stored(from, stored, open);
-        } else if (message instanceof Resignation resignation) {
-            resigned(from, resignation, open);
-        } else if (message instanceof Disconnected) {
-            replicas.disconnected(from);
-            primary = from.equals(primary) ? null : primary;
-        } else {
-            failover.receive(from, message, open);
+        switch (message) {
+            case ClientRequest request -> serve(from, request.command(), open);
+            case Copy copy -> copy(from, copy, open);
+            case Stored stored -> stored(from, stored, open);
+            case Resignation resignation -> resigned(from, resignation, open);
+            case Disconnected _ -> {
+                replicas.disconnected(from);
+                primary = from.equals(primary) ? null : primary;
+            }
+            default -> failover.receive(from, message, open);
         }
     }
 

@@ -68,27 +68,33 @@ final class LockService implements Process {
         }
         boolean holds = !isVacant && from.equals(decision.primary);
         long now = host.clock().monotonic();
-        if (message instanceof Position position) {
-            candidates.add(from, position, false, now);
-            if (isVacant && candidates.since(askedAt).size() == servers.size()) {
-                choose();
+        switch (message) {
+            case Position position -> {
+                candidates.add(from, position, false, now);
+                if (isVacant && candidates.since(askedAt).size() == servers.size()) {
+                    choose();
+                }
             }
-        } else if (message instanceof Release release && holds && release.term() == decision.term) {
-            vacate();
-            // The primary is shutting down, so there is no need to wait for it.
-            choice.set(options.heartbeat() / 5);
-        } else if (message instanceof Renewal renewal) {
-            boolean isRestart = renewal.term() == servedTerm
-                    && renewal.session() != newest.session()
-                    && !renewal.position().isPrimary();
-            // A later term means that this service has lost its data.
-            if (renewal.term() > decision.term
-                    || (holds && renewal.term() == decision.term && (options.resumes() || !isRestart))) {
-                candidates.add(from, renewal.position(), renewal.position().isPrimary(), now);
-                renew(from, renewal, isRestart);
-            } else {
-                announce(List.of(from));
+            case Release release
+            when holds && release.term() == decision.term -> {
+                vacate();
+                // The primary is shutting down, so there is no need to wait for it.
+                choice.set(options.heartbeat() / 5);
             }
+            case Renewal renewal -> {
+                boolean isRestart = renewal.term() == servedTerm
+                        && renewal.session() != newest.session()
+                        && !renewal.position().isPrimary();
+                // A later term means that this service has lost its data.
+                if (renewal.term() > decision.term
+                        || (holds && renewal.term() == decision.term && (options.resumes() || !isRestart))) {
+                    candidates.add(from, renewal.position(), renewal.position().isPrimary(), now);
+                    renew(from, renewal, isRestart);
+                } else {
+                    announce(List.of(from));
+                }
+            }
+            default -> {}
         }
     }
 

@@ -1,8 +1,15 @@
 package dev.orrery.algorithms.copy;
 
 import dev.orrery.algorithms.copy.CopyMessage.Candidacy;
+import dev.orrery.algorithms.copy.CopyMessage.Copy;
+import dev.orrery.algorithms.copy.CopyMessage.Disconnected;
+import dev.orrery.algorithms.copy.CopyMessage.Lease;
 import dev.orrery.algorithms.copy.CopyMessage.Position;
+import dev.orrery.algorithms.copy.CopyMessage.Release;
+import dev.orrery.algorithms.copy.CopyMessage.Renewal;
+import dev.orrery.algorithms.copy.CopyMessage.Resignation;
 import dev.orrery.algorithms.copy.CopyMessage.Started;
+import dev.orrery.algorithms.copy.CopyMessage.Stored;
 import dev.orrery.algorithms.copy.CopyMessage.Support;
 import dev.orrery.algorithms.copy.CopyMessage.View;
 import dev.orrery.sim.node.Host;
@@ -110,22 +117,34 @@ final class Monitor implements Process {
             return;
         }
         long now = host.clock().monotonic();
-        if (message instanceof Started) {
-            host.send(from, view());
-        } else if (message instanceof Position position) {
-            boolean isPrimary = position.isPrimary() && from.equals(decision.primary);
-            candidates.add(from, position, isPrimary, now);
-            downAt = isPrimary ? NEVER : downAt;
-        } else if (message instanceof View view) {
-            heard(from, view, now);
-        } else if (message instanceof Candidacy candidate
-                && candidate.lastTerm() >= decision.term
-                && candidate.term() > Math.max(decision.term, decision.voted)) {
-            decision.voted = candidate.term();
-            patientUntil = now + host.random().between(period, 3 * period);
-            decision.save(() -> host.send(from, new Support(candidate.term())));
-        } else if (message instanceof Support support && support.term() == candidacy && supporters.add(from)) {
-            failOverIfElected(now);
+        if (!(message instanceof CopyMessage known)) {
+            return;
+        }
+        switch (known) {
+            case Started _ -> host.send(from, view());
+            case Position position -> {
+                boolean isPrimary = position.isPrimary() && from.equals(decision.primary);
+                candidates.add(from, position, isPrimary, now);
+                downAt = isPrimary ? NEVER : downAt;
+            }
+            case View view -> heard(from, view, now);
+            case Candidacy candidate
+            when candidate.lastTerm() >= decision.term
+                    && candidate.term() > Math.max(decision.term, decision.voted) -> {
+                decision.voted = candidate.term();
+                patientUntil = now + host.random().between(period, 3 * period);
+                decision.save(() -> host.send(from, new Support(candidate.term())));
+            }
+            case Support support when support.term() == candidacy && supporters.add(from) -> failOverIfElected(now);
+            case Candidacy _,
+                    Support _,
+                    Copy _,
+                    Stored _,
+                    Resignation _,
+                    Disconnected _,
+                    Renewal _,
+                    Release _,
+                    Lease _ -> {}
         }
     }
 

@@ -50,15 +50,16 @@ final class Vote implements Failover {
 
     @Override
     public void receive(NodeId from, Message message, CopyLog open) {
-        if (message instanceof Candidacy candidate) {
-            judge(from, candidate, open);
-        } else if (message instanceof Resignation resignation) {
-            watch.forget();
-            if (resignation.next().equals(host.self())) {
-                host.after("succeed", SUCCESSION, this::stand);
+        switch (message) {
+            case Candidacy candidate -> judge(from, candidate, open);
+            case Resignation resignation -> {
+                watch.forget();
+                if (resignation.next().equals(host.self())) {
+                    host.after("succeed", SUCCESSION, this::stand);
+                }
             }
-        } else if (message instanceof Support support && support.term() == candidacy && supporters.add(from)) {
-            promoteIfSupported(open);
+            case Support support when support.term() == candidacy && supporters.add(from) -> promoteIfSupported(open);
+            default -> {}
         }
     }
 

@@ -1,12 +1,15 @@
 package dev.orrery.algorithms.file;
 
 import dev.orrery.algorithms.file.FileMessage.Compare;
+import dev.orrery.algorithms.file.FileMessage.Differences;
 import dev.orrery.algorithms.file.FileMessage.Fetch;
 import dev.orrery.algorithms.file.FileMessage.Fetched;
 import dev.orrery.algorithms.file.FileMessage.Heartbeat;
+import dev.orrery.algorithms.file.FileMessage.Held;
 import dev.orrery.algorithms.file.FileMessage.NewView;
 import dev.orrery.algorithms.file.FileMessage.Offer;
 import dev.orrery.algorithms.file.FileMessage.Outcome;
+import dev.orrery.algorithms.file.FileMessage.Renewal;
 import dev.orrery.algorithms.file.FileMessage.Store;
 import dev.orrery.algorithms.file.FileMessage.Stored;
 import dev.orrery.algorithms.file.FileMessage.Unused;
@@ -116,16 +119,16 @@ public final class BlockServer implements Process {
 
     @Override
     public void receive(NodeId from, Message message) {
-        if (message instanceof NewView newer) {
-            if (ring == null || newer.view().epoch() > ring.view().epoch()) {
-                ring = rings.apply(newer.view());
-                host.state("epoch", newer.view().epoch());
-                copies.useRing(ring);
+        switch (message) {
+            case NewView newer -> {
+                if (ring == null || newer.view().epoch() > ring.view().epoch()) {
+                    ring = rings.apply(newer.view());
+                    host.state("epoch", newer.view().epoch());
+                    copies.useRing(ring);
+                }
             }
-        } else if (message instanceof Unused unused) {
-            copies.free(unused.ids());
-        } else {
-            collector.receive(from, message);
+            case Unused unused -> copies.free(unused.ids());
+            default -> collector.receive(from, message);
         }
     }
 
@@ -134,20 +137,25 @@ public final class BlockServer implements Process {
         if (!store.isOpen()) {
             return;
         }
-        if (request instanceof Store write) {
-            requests++;
-            if (write.block().isWhole()) {
-                store.put(write.block(), outcome -> reply.with(new Stored(outcome)));
-            } else {
-                reply.with(new Stored(Outcome.FAILED));
+        if (!(request instanceof FileMessage known)) {
+            return;
+        }
+        switch (known) {
+            case Store write -> {
+                requests++;
+                if (write.block().isWhole()) {
+                    store.put(write.block(), outcome -> reply.with(new Stored(outcome)));
+                } else {
+                    reply.with(new Stored(Outcome.FAILED));
+                }
             }
-        } else if (request instanceof Fetch read) {
-            requests++;
-            store.get(read.id(), block -> reply.with(new Fetched(block)));
-        } else if (request instanceof Compare compare) {
-            copies.compared(from, compare, reply);
-        } else if (request instanceof Offer offer) {
-            copies.offered(from, offer, reply);
+            case Fetch read -> {
+                requests++;
+                store.get(read.id(), block -> reply.with(new Fetched(block)));
+            }
+            case Compare compare -> copies.compared(from, compare, reply);
+            case Offer offer -> copies.offered(from, offer, reply);
+            case Stored _, Fetched _, Heartbeat _, NewView _, Renewal _, Differences _, Unused _, Held _ -> {}
         }
     }
 

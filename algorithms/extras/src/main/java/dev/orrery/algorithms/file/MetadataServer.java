@@ -56,16 +56,18 @@ public final class MetadataServer implements Process {
     @Override
     public void receive(NodeId from, Message message) {
         Supervisor supervisor = member.service();
-        if (message instanceof Heartbeat heartbeat) {
-            if (supervisor != null) {
-                supervisor.heard(from, heartbeat);
+        switch (message) {
+            case Heartbeat heartbeat -> {
+                if (supervisor != null) {
+                    supervisor.heard(from, heartbeat);
+                }
             }
-        } else if (message instanceof Renewal renewal) {
-            if (supervisor != null) {
-                supervisor.renewed(renewal);
+            case Renewal renewal -> {
+                if (supervisor != null) {
+                    supervisor.renewed(renewal);
+                }
             }
-        } else {
-            raft().receive(from, message);
+            default -> raft().receive(from, message);
         }
     }
 

@@ -59,10 +59,10 @@ public final class PaxosServer implements Process, PaxosState, Fingerprinted {
     @Override
     public void receive(NodeId from, Message message) {
         if (acceptor != null) {
-            if (message instanceof Prepare prepare) {
-                acceptor.prepare(from, prepare);
-            } else if (message instanceof Accept accept) {
-                acceptor.accept(accept);
+            switch (message) {
+                case Prepare prepare -> acceptor.prepare(from, prepare);
+                case Accept accept -> acceptor.accept(accept);
+                default -> {}
             }
         }
         if (proposer != null) {
@@ -87,15 +87,20 @@ public final class PaxosServer implements Process, PaxosState, Fingerprinted {
     }
 
     private void receive(Proposer proposing, NodeId from, Message message) {
-        if (message instanceof Propose propose) {
-            propose(proposing, from, propose);
-        } else if (message instanceof Promise promise) {
-            proposing.promise(from, promise);
-        } else if (message instanceof Accepted accepted && learner.accepted(from, accepted.proposal())) {
-            proposing.end();
-            host.note("value-chosen", "round", accepted.proposal().ballot().round());
-            waiting.forEach(this::reply);
-            waiting.clear();
+        if (!(message instanceof PaxosMessage known)) {
+            return;
+        }
+        switch (known) {
+            case Propose propose -> propose(proposing, from, propose);
+            case Promise promise -> proposing.promise(from, promise);
+            case Accepted accepted
+            when learner.accepted(from, accepted.proposal()) -> {
+                proposing.end();
+                host.note("value-chosen", "round", accepted.proposal().ballot().round());
+                waiting.forEach(this::reply);
+                waiting.clear();
+            }
+            case Accepted _, Chosen _, Prepare _, Accept _ -> {}
         }
     }
 

@@ -14,6 +14,7 @@ import dev.orrery.algorithms.dynamo.version.Siblings.Version;
 import dev.orrery.algorithms.dynamo.version.VersionVector;
 import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
+import dev.orrery.sim.node.NodeId;
 
 /** The encoding of journal records as bytes. */
 final class RecordFormat {
@@ -23,33 +24,41 @@ final class RecordFormat {
     /** Encodes a record: a byte for its kind, and then its parts. */
     static byte[] encode(JournalRecord record) {
         ByteWriter out = new ByteWriter();
-        if (record instanceof Disk disk) {
-            out.putByte((byte) 0);
-            out.putInt(disk.number());
-        } else if (record instanceof Adopted adopted) {
-            out.putByte((byte) 1);
-            put(out, adopted.view());
-        } else if (record instanceof Fetched fetched) {
-            out.putByte((byte) 2);
-            out.putInt(fetched.partition());
-            out.putLong(fetched.since());
-        } else if (record instanceof Stored stored) {
-            out.putByte((byte) 3);
-            out.putString(stored.key());
-            put(out, stored.siblings());
-        } else if (record instanceof Dropped dropped) {
-            out.putByte((byte) 4);
-            out.putString(dropped.key());
-        } else if (record instanceof Hinted hinted) {
-            out.putByte((byte) 5);
-            out.putNode(hinted.home());
-            out.putString(hinted.object().key());
-            put(out, hinted.object().siblings());
-            out.putLong(hinted.since());
-        } else if (record instanceof HandedOff handedOff) {
-            out.putByte((byte) 6);
-            out.putNode(handedOff.home());
-            out.putString(handedOff.key());
+        switch (record) {
+            case Disk(int number) -> {
+                out.putByte((byte) 0);
+                out.putInt(number);
+            }
+            case Adopted(View view) -> {
+                out.putByte((byte) 1);
+                put(out, view);
+            }
+            case Fetched(int partition, long since) -> {
+                out.putByte((byte) 2);
+                out.putInt(partition);
+                out.putLong(since);
+            }
+            case Stored(String key, Siblings siblings) -> {
+                out.putByte((byte) 3);
+                out.putString(key);
+                put(out, siblings);
+            }
+            case Dropped(String key) -> {
+                out.putByte((byte) 4);
+                out.putString(key);
+            }
+            case Hinted(NodeId home, KeyedObject object, long since) -> {
+                out.putByte((byte) 5);
+                out.putNode(home);
+                out.putString(object.key());
+                put(out, object.siblings());
+                out.putLong(since);
+            }
+            case HandedOff(NodeId home, String key) -> {
+                out.putByte((byte) 6);
+                out.putNode(home);
+                out.putString(key);
+            }
         }
         return out.toByteArray();
     }

@@ -69,16 +69,20 @@ final class LamportPeer extends Peer implements Links.Receiver {
 
     @Override
     public void next(NodeId from, Numbered message) {
-        if (message instanceof LamportRequest request) {
-            heard(from, request.time());
-            queue.add(new Stamp(request.time(), from.index()));
-            long time = ++clock;
-            links.send(from, number -> new LamportReply(number, time));
-        } else if (message instanceof LamportReply reply) {
-            heard(from, reply.time());
-        } else if (message instanceof LamportRelease release) {
-            heard(from, release.time());
-            queue.removeIf(stamp -> stamp.peer() == from.index());
+        if (message instanceof LamportMessage known) {
+            switch (known) {
+                case LamportRequest request -> {
+                    heard(from, request.time());
+                    queue.add(new Stamp(request.time(), from.index()));
+                    long time = ++clock;
+                    links.send(from, number -> new LamportReply(number, time));
+                }
+                case LamportReply reply -> heard(from, reply.time());
+                case LamportRelease release -> {
+                    heard(from, release.time());
+                    queue.removeIf(stamp -> stamp.peer() == from.index());
+                }
+            }
         }
         enterIfFirst();
     }

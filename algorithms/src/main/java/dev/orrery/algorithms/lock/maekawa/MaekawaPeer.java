@@ -83,20 +83,22 @@ final class MaekawaPeer extends Peer implements Voter.Answers {
     }
 
     private void take(NodeId from, Numbered message) {
-        if (message instanceof VoteRequest request) {
-            clock = Math.max(clock, request.time());
-            voter.requested(new Request(request.time(), from.index()));
-        } else if (message instanceof Yield yield) {
-            voter.yielded(new Request(yield.time(), from.index()));
-        } else if (message instanceof Release release) {
-            voter.released(new Request(release.time(), from.index()), release.fence());
-        } else if (message instanceof Locked locked) {
-            clock = Math.max(clock, locked.clock());
-            voted(from, locked.time(), locked.fence());
-        } else if (message instanceof Failed failed) {
-            failedAt(from, failed.time());
-        } else if (message instanceof Inquire inquire) {
-            inquired(from, inquire.time());
+        if (!(message instanceof MaekawaMessage known)) {
+            return;
+        }
+        switch (known) {
+            case VoteRequest request -> {
+                clock = Math.max(clock, request.time());
+                voter.requested(new Request(request.time(), from.index()));
+            }
+            case Yield yield -> voter.yielded(new Request(yield.time(), from.index()));
+            case Release release -> voter.released(new Request(release.time(), from.index()), release.fence());
+            case Locked locked -> {
+                clock = Math.max(clock, locked.clock());
+                voted(from, locked.time(), locked.fence());
+            }
+            case Failed failed -> failedAt(from, failed.time());
+            case Inquire inquire -> inquired(from, inquire.time());
         }
     }
 

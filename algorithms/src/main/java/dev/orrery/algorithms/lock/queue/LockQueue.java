@@ -94,13 +94,17 @@ public final class LockQueue implements Inspectable {
 
     /** Handles a client's message. */
     public void receive(NodeId from, Message message) {
-        if (message instanceof AcquireLock acquire) {
-            acquire(from, acquire);
-        } else if (message instanceof KeepAlive alive) {
-            keepAlive(from, alive);
-        } else if (message instanceof ReleaseLock release) {
-            host.send(from, new LockReleased(release.request()));
-            release(release.request());
+        if (!(message instanceof LockQueueMessage known)) {
+            return;
+        }
+        switch (known) {
+            case AcquireLock acquire -> acquire(from, acquire);
+            case KeepAlive alive -> keepAlive(from, alive);
+            case ReleaseLock release -> {
+                host.send(from, new LockReleased(release.request()));
+                release(release.request());
+            }
+            case LockGranted _, LockBusy _, KeptAlive _, LockReleased _ -> {}
         }
     }
 

@@ -116,18 +116,23 @@ public final class LockQueueClient extends LockClient {
 
     @Override
     public void receive(NodeId from, Message message) {
-        if (message instanceof LockGranted granted) {
-            granted(granted);
-        } else if (message instanceof LockBusy busy && busy.request() == request && phase == Phase.ACQUIRING) {
-            become(Phase.IDLE);
-            pending.failed("another client holds the lock");
-        } else if (message instanceof KeptAlive kept && kept.request() == request && phase == Phase.HELD) {
-            keptAlive(kept);
-        } else if (message instanceof LockReleased released
-                && released.request() == request
-                && phase == Phase.RELEASING) {
-            become(Phase.IDLE);
-            pending.succeeded(fence);
+        if (!(message instanceof LockQueueMessage known)) {
+            return;
+        }
+        switch (known) {
+            case LockGranted granted -> granted(granted);
+            case LockBusy busy
+            when busy.request() == request && phase == Phase.ACQUIRING -> {
+                become(Phase.IDLE);
+                pending.failed("another client holds the lock");
+            }
+            case KeptAlive kept when kept.request() == request && phase == Phase.HELD -> keptAlive(kept);
+            case LockReleased released
+            when released.request() == request && phase == Phase.RELEASING -> {
+                become(Phase.IDLE);
+                pending.succeeded(fence);
+            }
+            case LockBusy _, KeptAlive _, LockReleased _, AcquireLock _, KeepAlive _, ReleaseLock _ -> {}
         }
     }
 

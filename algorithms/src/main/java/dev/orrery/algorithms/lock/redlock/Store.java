@@ -116,24 +116,32 @@ final class Store implements Process, Inspectable {
         if (!value.isEmpty() && now >= expiresAt) {
             value = "";
         }
-        if (request instanceof SetIfAbsent set) {
-            if (value.isEmpty() && set.setAt() > deleted.getOrDefault(from, NEVER)) {
-                keep(set.value(), now + set.ttl());
+        if (!(request instanceof StoreMessage known)) {
+            return;
+        }
+        switch (known) {
+            case SetIfAbsent set -> {
+                if (value.isEmpty() && set.setAt() > deleted.getOrDefault(from, NEVER)) {
+                    keep(set.value(), now + set.ttl());
+                }
+                // A duplicate may arrive while the first one waits for the disk.
+                answer(reply, value.equals(set.value()));
             }
-            // A duplicate may arrive while the first one waits for the disk.
-            answer(reply, value.equals(set.value()));
-        } else if (request instanceof Prolong prolong) {
-            boolean own = value.equals(prolong.value());
-            if (own) {
-                keep(value, now + prolong.ttl());
+            case Prolong prolong -> {
+                boolean own = value.equals(prolong.value());
+                if (own) {
+                    keep(value, now + prolong.ttl());
+                }
+                answer(reply, own);
             }
-            answer(reply, own);
-        } else if (request instanceof CompareAndDelete delete) {
-            deleted.merge(from, delete.setAt(), Math::max);
-            if (!value.isEmpty() && rules.mayDelete(value, delete.value())) {
-                keep("", 0);
+            case CompareAndDelete delete -> {
+                deleted.merge(from, delete.setAt(), Math::max);
+                if (!value.isEmpty() && rules.mayDelete(value, delete.value())) {
+                    keep("", 0);
+                }
+                answer(reply, true);
             }
-            answer(reply, true);
+            case StoreAnswer _ -> {}
         }
     }
 

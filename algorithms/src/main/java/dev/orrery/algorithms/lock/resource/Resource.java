@@ -74,10 +74,13 @@ public final class Resource implements Process {
 
     @Override
     public void receive(NodeId from, Message request, Reply reply) {
-        if (request instanceof ReadCells read) {
-            reply.with(read(read));
-        } else if (request instanceof WriteCells write) {
-            reply.with(new CellsWritten(write(from, write)));
+        if (!(request instanceof ResourceMessage known)) {
+            return;
+        }
+        switch (known) {
+            case ReadCells read -> reply.with(read(read));
+            case WriteCells write -> reply.with(new CellsWritten(write(from, write)));
+            case CellValues _, CellsWritten _ -> {}
         }
     }
 

@@ -70,17 +70,23 @@ final class RicartAgrawalaPeer extends Peer implements Links.Receiver {
 
     @Override
     public void next(NodeId from, Numbered message) {
-        if (message instanceof Request request) {
-            highestSequenceNumber = Math.max(highestSequenceNumber, request.time());
-            if (comesBefore(from, request)) {
-                deferredReplies.add(from);
-            } else {
-                reply(from);
+        if (!(message instanceof RicartAgrawalaMessage known)) {
+            return;
+        }
+        switch (known) {
+            case Request request -> {
+                highestSequenceNumber = Math.max(highestSequenceNumber, request.time());
+                if (comesBefore(from, request)) {
+                    deferredReplies.add(from);
+                } else {
+                    reply(from);
+                }
             }
-        } else if (message instanceof Reply reply) {
-            highestSequenceNumber = Math.max(highestSequenceNumber, reply.time());
-            outstandingReplies.remove(from);
-            enterIfAllReplied();
+            case Reply reply -> {
+                highestSequenceNumber = Math.max(highestSequenceNumber, reply.time());
+                outstandingReplies.remove(from);
+                enterIfAllReplied();
+            }
         }
     }
 

@@ -141,14 +141,14 @@ final class SuzukiKasamiPeer extends Peer {
 
     @Override
     protected void receiveFromPeer(NodeId from, Message message) {
-        if (message instanceof TokenRequest request) {
-            tokenRequested(from, request.sequence());
-        } else if (message instanceof Token arrived) {
-            tokenArrived(arrived);
-        } else if (message instanceof Inquiry inquiry) {
-            regeneration.inquiredBy(from, inquiry);
-        } else if (message instanceof Promise promise) {
-            regeneration.promisedBy(from, promise);
+        if (!(message instanceof SuzukiKasamiMessage known)) {
+            return;
+        }
+        switch (known) {
+            case TokenRequest request -> tokenRequested(from, request.sequence());
+            case Token arrived -> tokenArrived(arrived);
+            case Inquiry inquiry -> regeneration.inquiredBy(from, inquiry);
+            case Promise promise -> regeneration.promisedBy(from, promise);
         }
     }
 

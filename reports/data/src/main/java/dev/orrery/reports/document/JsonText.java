@@ -99,35 +99,32 @@ public final class JsonText {
 
     private static void write(@Nullable Object given, UnaryOperator<Object> conversion, JsonGenerator generator) {
         Object value = given == null ? null : conversion.apply(given);
-        if (value == null) {
-            generator.writeNull();
-        } else if (value instanceof Value known) {
-            known.writeTo(generator);
-        } else if (value instanceof Map<?, ?> map) {
-            generator.writeStartObject();
-            map.forEach((key, inner) -> {
-                generator.writeName(key == null ? "null" : conversion.apply(key).toString());
-                write(inner, conversion, generator);
-            });
-            generator.writeEndObject();
-        } else if (value instanceof List<?> list) {
-            generator.writeStartArray();
-            list.forEach(inner -> write(inner, conversion, generator));
-            generator.writeEndArray();
-        } else if (value instanceof String text) {
-            generator.writeString(text);
-        } else if (value instanceof Boolean truth) {
-            generator.writeBoolean(truth);
-        } else if (value instanceof Integer number) {
-            generator.writeNumber(number);
-        } else if (value instanceof Long number) {
-            generator.writeNumber(number);
-        } else if (value instanceof Double number) {
-            generator.writeNumber(number);
-        } else if (value instanceof BigDecimal number) {
-            generator.writeNumber(number);
-        } else {
-            throw new IllegalArgumentException("JSON has no " + value.getClass().getName());
+        switch (value) {
+            case null -> generator.writeNull();
+            case Value known -> known.writeTo(generator);
+            case Map<?, ?> map -> {
+                generator.writeStartObject();
+                map.forEach((key, inner) -> {
+                    generator.writeName(
+                            key == null ? "null" : conversion.apply(key).toString());
+                    write(inner, conversion, generator);
+                });
+                generator.writeEndObject();
+            }
+            case List<?> list -> {
+                generator.writeStartArray();
+                list.forEach(inner -> write(inner, conversion, generator));
+                generator.writeEndArray();
+            }
+            case String text -> generator.writeString(text);
+            case Boolean truth -> generator.writeBoolean(truth);
+            case Integer number -> generator.writeNumber(number);
+            case Long number -> generator.writeNumber(number);
+            case Double number -> generator.writeNumber(number);
+            case BigDecimal number -> generator.writeNumber(number);
+            default ->
+                throw new IllegalArgumentException(
+                        "JSON has no " + value.getClass().getName());
         }
     }
 }

@@ -47,22 +47,25 @@ final class Rule {
     }
 
     private Optional<String> value(YamlNode rule) {
-        if (rule instanceof Sequence alternatives) {
-            return alternatives.items().stream()
-                    .map(this::value)
-                    .flatMap(Optional::stream)
-                    .findFirst();
-        }
-        if (rule instanceof Mapping table) {
-            Entry selector = table.entries().get(0);
-            Mapping cases = (Mapping) selector.value();
-            return expression(selector.key().text())
-                    .flatMap(word ->
-                            Optional.ofNullable(cases.find(word)).or(() -> Optional.ofNullable(cases.find("*"))))
-                    .flatMap(this::value);
-        }
-        String text = ((Scalar) rule).text();
-        return text.contains(";") ? Optional.of(text) : expression(text);
+        return switch (rule) {
+            case Sequence alternatives ->
+                alternatives.items().stream()
+                        .map(this::value)
+                        .flatMap(Optional::stream)
+                        .findFirst();
+            case Mapping table -> {
+                Entry selector = table.entries().get(0);
+                Mapping cases = (Mapping) selector.value();
+                yield expression(selector.key().text())
+                        .flatMap(word ->
+                                Optional.ofNullable(cases.find(word)).or(() -> Optional.ofNullable(cases.find("*"))))
+                        .flatMap(this::value);
+            }
+            case Scalar scalar -> {
+                String text = scalar.text();
+                yield text.contains(";") ? Optional.of(text) : expression(text);
+            }
+        };
     }
 
     private Optional<String> expression(String text) {

@@ -58,19 +58,23 @@ final class YamlSyntax {
             throw source.error(index, TOO_COMPLEX);
         }
         List<Tree> children = new ArrayList<>();
-        if (node instanceof ScalarNode scalar) {
-            if (!scalar.isPlain() || !scalar.getValue().matches("|~|null|Null|NULL")) {
-                boolean isBlock = scalar.getScalarStyle() == ScalarStyle.LITERAL;
-                String value = scalar.getValue().isEmpty() ? LineSyntax.EMPTY : scalar.getValue();
-                return new Tree(name, value, source.line(isBlock ? index + 1 : index), isBlock, children);
+        switch (node) {
+            case ScalarNode scalar -> {
+                if (!scalar.isPlain() || !scalar.getValue().matches("|~|null|Null|NULL")) {
+                    boolean isBlock = scalar.getScalarStyle() == ScalarStyle.LITERAL;
+                    String value = scalar.getValue().isEmpty() ? LineSyntax.EMPTY : scalar.getValue();
+                    return new Tree(name, value, source.line(isBlock ? index + 1 : index), isBlock, children);
+                }
             }
-        } else if (node instanceof SequenceNode list) {
-            list.getValue().forEach(item -> children.add(tree(String.valueOf(children.size()), item, depth + 1)));
-        } else if (node instanceof MappingNode mapping) {
-            for (NodeTuple entry : mapping.getValue()) {
-                String key = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
-                children.add(tree(key, entry.getValueNode(), depth + 1));
+            case SequenceNode list ->
+                list.getValue().forEach(item -> children.add(tree(String.valueOf(children.size()), item, depth + 1)));
+            case MappingNode mapping -> {
+                for (NodeTuple entry : mapping.getValue()) {
+                    String key = entry.getKeyNode() instanceof ScalarNode scalar ? scalar.getValue() : "";
+                    children.add(tree(key, entry.getValueNode(), depth + 1));
+                }
             }
+            default -> {}
         }
         return Tree.of(name, source.line(index), merged(children));
     }

@@ -85,9 +85,11 @@ public final class RecordedRun {
 
     /** Returns the outcome in a word. */
     public static Outcome outcome(Replay replay) {
-        return replay instanceof Replay.Different
-                ? Outcome.DIFFERENT
-                : replay instanceof Replay.Truncated ? Outcome.TRUNCATED : Outcome.IDENTICAL;
+        return switch (replay) {
+            case Replay.Different _ -> Outcome.DIFFERENT;
+            case Replay.Truncated _ -> Outcome.TRUNCATED;
+            case Replay.Same _, Replay.SamePath _ -> Outcome.IDENTICAL;
+        };
     }
 
     private Path trace() {

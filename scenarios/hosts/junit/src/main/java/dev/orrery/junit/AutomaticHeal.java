@@ -89,16 +89,20 @@ final class AutomaticHeal {
     /** Returns the earliest heal that cannot shorten a fault, in nanoseconds; 0 if the fault repeats without end or waits for a report. */
     private static long end(PlannedFault planned, long usual, int servers) {
         long lastStart;
-        if (planned.timing() instanceof Timing.At at) {
-            if (at.time() > usual) {
-                // A fault that is planned this late is meant to affect the end of the run.
-                return NEVER;
+        switch (planned.timing()) {
+            case Timing.At at -> {
+                if (at.time() > usual) {
+                    // A fault that is planned this late is meant to affect the end of the run.
+                    return NEVER;
+                }
+                lastStart = at.time();
             }
-            lastStart = at.time();
-        } else if (planned.timing() instanceof Timing.Every every && every.times() != Timing.Every.WITHOUT_END) {
-            lastStart = every.first() + times(every.times() - 1, every.period());
-        } else {
-            return 0;
+            case Timing.Every every
+            when every.times() != Timing.Every.WITHOUT_END ->
+                lastStart = every.first() + times(every.times() - 1, every.period());
+            case Timing.Every _, Timing.When _ -> {
+                return 0;
+            }
         }
         FaultAction action = planned.fault().action();
         if (action instanceof ProcessFault.Rolling rolling) {

@@ -195,24 +195,23 @@ public record Overrides(List<String> arguments) {
                         ? ZonedNodes.resized(node, value).orElse(value)
                         : value;
             }
-            if (node instanceof Mapping mapping) {
-                return changeEntry(mapping, depth);
-            }
-            if (node instanceof Sequence sequence) {
-                return changeItem(sequence, depth);
-            }
-            Scalar found = (Scalar) node;
-            if (found.text().isEmpty() && value != null) {
-                return nested(depth);
-            }
-            report(
-                    depth,
-                    Problem.quoted(keyBefore(depth)) + " is " + Problem.quoted(found.text())
-                            + ", which has no keys: set the whole value, for example to {"
-                            + path.get(depth).text()
-                            + ": …}",
-                    Optional.empty());
-            return node;
+            return switch (node) {
+                case Mapping mapping -> changeEntry(mapping, depth);
+                case Sequence sequence -> changeItem(sequence, depth);
+                case Scalar found -> {
+                    if (found.text().isEmpty() && value != null) {
+                        yield nested(depth);
+                    }
+                    report(
+                            depth,
+                            Problem.quoted(keyBefore(depth)) + " is " + Problem.quoted(found.text())
+                                    + ", which has no keys: set the whole value, for example to {"
+                                    + path.get(depth).text()
+                                    + ": …}",
+                            Optional.empty());
+                    yield node;
+                }
+            };
         }
 
         private YamlNode changeEntry(Mapping mapping, int depth) {

@@ -151,16 +151,17 @@ final class DefaultsMigration {
     }
 
     private static YamlNode without(YamlNode node, Problem problem) {
-        if (node instanceof Mapping mapping) {
-            return node.mappingHere(mapping.entries().stream()
-                    .filter(entry -> !isAt(entry.key(), problem))
-                    .toList());
-        }
-        return node instanceof Sequence list
-                ? node.listHere(list.items().stream()
+        return switch (node) {
+            case Mapping mapping ->
+                node.mappingHere(mapping.entries().stream()
+                        .filter(entry -> !isAt(entry.key(), problem))
+                        .toList());
+            case Sequence list ->
+                node.listHere(list.items().stream()
                         .filter(item -> !isAt(item, problem))
-                        .toList())
-                : node;
+                        .toList());
+            case Scalar _ -> node;
+        };
     }
 
     private static boolean isAt(YamlNode node, Problem problem) {

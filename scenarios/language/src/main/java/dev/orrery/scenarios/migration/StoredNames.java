@@ -40,13 +40,11 @@ final class StoredNames {
     }
 
     private static @Nullable Object value(String field, @Nullable Object value) {
-        if (value instanceof Map<?, ?> object) {
-            return object(field, object);
-        } else if (value instanceof List<?> items) {
-            return items.stream().map(item -> value(field, item)).toList();
-        }
-        return value instanceof String name && NAMES.contains(field)
-                ? check(CHART_LABELS.getOrDefault(name, name))
-                : value;
+        return switch (value) {
+            case Map<?, ?> object -> object(field, object);
+            case List<?> items -> items.stream().map(item -> value(field, item)).toList();
+            case String name when NAMES.contains(field) -> check(CHART_LABELS.getOrDefault(name, name));
+            case null, default -> value;
+        };
     }
 }

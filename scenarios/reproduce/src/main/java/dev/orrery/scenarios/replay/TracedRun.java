@@ -160,11 +160,12 @@ public final class TracedRun {
             Replay replay = Replay.of(TraceFile.read(trace), subject, options.progress());
             boolean whole = !first.result().outcome().interrupted()
                     && first.brokenChecks().isEmpty();
-            if (whole && replay instanceof Replay.Different different) {
-                throw new NotDeterministicException(different);
-            }
-            if (whole && replay instanceof Replay.Same same) {
-                requireSame(first, same.run());
+            if (whole) {
+                switch (replay) {
+                    case Replay.Different different -> throw new NotDeterministicException(different);
+                    case Replay.Same(FinishedRun second) -> requireSame(first, second);
+                    case Replay.SamePath _, Replay.Truncated _ -> {}
+                }
             }
             return first;
         } catch (IOException failed) {

@@ -41,18 +41,14 @@ public final class FolderException extends Exception {
     }
 
     private static String reason(IOException cause) {
-        if (cause instanceof AccessDeniedException) {
-            return "permission denied";
-        }
-        if (cause instanceof FileAlreadyExistsException || cause instanceof NotDirectoryException) {
-            return "a file with that name exists";
-        }
-        if (cause instanceof NoSuchFileException) {
-            return "no such file";
-        }
-        if (cause instanceof FileSystemException system && system.getReason() != null) {
-            return system.getReason().equals(NOT_A_FOLDER) ? "a file with that name exists" : system.getReason();
-        }
-        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        return switch (cause) {
+            case AccessDeniedException _ -> "permission denied";
+            case FileAlreadyExistsException _, NotDirectoryException _ -> "a file with that name exists";
+            case NoSuchFileException _ -> "no such file";
+            case FileSystemException system
+            when system.getReason() != null ->
+                system.getReason().equals(NOT_A_FOLDER) ? "a file with that name exists" : system.getReason();
+            default -> cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+        };
     }
 }

@@ -53,10 +53,11 @@ public record FaultWarning(Topic topic, String key, String fault, boolean fired,
 
     /** Creates the record of a planned fault that did not take place. */
     public static FaultWarning of(IneffectiveFault fault) {
-        Timing timing = fault.planned().timing();
-        String when = timing instanceof Timing.At at
-                ? " at " + Durations.format(at.time())
-                : timing instanceof Timing.Every every ? " every " + every.period() : "";
+        String when = switch (fault.planned().timing()) {
+            case Timing.At at -> " at " + Durations.format(at.time());
+            case Timing.Every every -> " every " + every.period();
+            case Timing.When _ -> "";
+        };
         return ofFault("faults." + fault.index(), fault.planned().fault().kind() + when, fault.reason());
     }
 

@@ -72,13 +72,19 @@ public final class EventualCheck implements HistoryCheck {
         String undecided = "";
         for (ObjectHistory object : ObjectHistory.of(history)) {
             Finding finding = property.check(object);
-            if (finding instanceof Finding.Broken broken) {
-                return violation(history, object, broken);
-            } else if (finding instanceof Finding.Kept kept) {
-                count += kept.count();
-                isOnlyLastRead |= kept.isOnlyLastRead();
-            } else if (finding instanceof Finding.Undecided open && undecided.isEmpty()) {
-                undecided = (object.name().isEmpty() ? "" : object.name() + ": ") + open.why();
+            switch (finding) {
+                case Finding.Broken broken -> {
+                    return violation(history, object, broken);
+                }
+                case Finding.Kept kept -> {
+                    count += kept.count();
+                    isOnlyLastRead |= kept.isOnlyLastRead();
+                }
+                case Finding.Undecided open -> {
+                    if (undecided.isEmpty()) {
+                        undecided = (object.name().isEmpty() ? "" : object.name() + ": ") + open.why();
+                    }
+                }
             }
         }
         if (!undecided.isEmpty()) {

@@ -186,14 +186,13 @@ public final class LinearizabilityCheck implements HistoryCheck {
             if (witnessed != null && verified.addIfLegal(object, witnessed)) {
                 continue;
             }
-            Result result = FastPath.decide(model, object);
-            if (result instanceof Result.Illegal illegal) {
-                return violation(history, model, object, illegal.conflict(), 0);
-            }
-            if (result instanceof Result.Legal legal) {
-                verified.add(object, legal.order());
-            } else {
-                searches.add(new Search<>(new Timeline(object, internedModel), internedModel));
+            switch (FastPath.decide(model, object)) {
+                case Result.Illegal illegal -> {
+                    return violation(history, model, object, illegal.conflict(), 0);
+                }
+                case Result.Legal legal -> verified.add(object, legal.order());
+                case Result.NotApplicable _ ->
+                    searches.add(new Search<>(new Timeline(object, internedModel), internedModel));
             }
         }
         CheckResult notLegal = search(history, model, searches, verified);

@@ -25,28 +25,32 @@ public final class SearchDecider<S> implements Decider {
 
     @Override
     public Answer decide(List<Interval> operations) {
-        Result result = FastPath.decide(model, operations);
-        if (result instanceof Result.NotApplicable) {
-            Search<S> search = search(operations);
-            return search == null
-                    ? Answer.UNKNOWN
-                    : switch (search.verdict()) {
-                        case LINEARIZABLE -> Answer.LEGAL;
-                        case NOT_LINEARIZABLE -> Answer.ILLEGAL;
-                        case UNDECIDED -> Answer.UNKNOWN;
-                    };
-        }
-        return result instanceof Result.Legal ? Answer.LEGAL : Answer.ILLEGAL;
+        return switch (FastPath.decide(model, operations)) {
+            case Result.Legal _ -> Answer.LEGAL;
+            case Result.Illegal _ -> Answer.ILLEGAL;
+            case Result.NotApplicable _ -> {
+                Search<S> search = search(operations);
+                yield search == null
+                        ? Answer.UNKNOWN
+                        : switch (search.verdict()) {
+                            case LINEARIZABLE -> Answer.LEGAL;
+                            case NOT_LINEARIZABLE -> Answer.ILLEGAL;
+                            case UNDECIDED -> Answer.UNKNOWN;
+                        };
+            }
+        };
     }
 
     @Override
     public @Nullable List<Interval> legalOrder(List<Interval> operations) {
-        Result result = FastPath.decide(model, operations);
-        if (result instanceof Result.NotApplicable) {
-            Search<S> search = search(operations);
-            return search != null && search.verdict() == Search.Verdict.LINEARIZABLE ? search.order() : null;
-        }
-        return result instanceof Result.Legal legal ? legal.order() : null;
+        return switch (FastPath.decide(model, operations)) {
+            case Result.Legal legal -> legal.order();
+            case Result.Illegal _ -> null;
+            case Result.NotApplicable _ -> {
+                Search<S> search = search(operations);
+                yield search != null && search.verdict() == Search.Verdict.LINEARIZABLE ? search.order() : null;
+            }
+        };
     }
 
     /** Searches for a legal order; null if that takes too much memory. */

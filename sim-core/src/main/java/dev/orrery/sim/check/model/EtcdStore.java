@@ -42,29 +42,24 @@ record EtcdStore(long revision, long compacted, TreeMap<String, Entry> entries, 
 
     /** Returns the store after a request, and the response. */
     Applied apply(EtcdRequest request) {
-        if (request instanceof EtcdRequest.Range range) {
-            return new Applied(this, read(range));
-        }
-        if (request instanceof EtcdRequest.Transaction transaction) {
-            return apply(transaction);
-        }
-        if (request instanceof EtcdRequest.Grant grant) {
-            TreeSet<Long> granted = new TreeSet<>(leases);
-            granted.add(grant.lease());
-            return withRevision(new EtcdStore(revision, compacted, entries, granted));
-        }
-        if (request instanceof EtcdRequest.Revoke revoke) {
-            return revoke(revoke.lease());
-        }
-        if (request instanceof EtcdRequest.Compact compact) {
-            return compact.revision() <= compacted || compact.revision() > revision
-                    ? new Applied(this, EtcdResponse.refused())
-                    : new Applied(
-                            new EtcdStore(revision, compact.revision(), entries, leases),
-                            EtcdResponse.incomplete(EtcdResponse.UNKNOWN));
-        }
-        // The revision of a defragmentation is that of one member, which may lag behind.
-        return new Applied(this, EtcdResponse.incomplete(EtcdResponse.UNKNOWN));
+        return switch (request) {
+            case EtcdRequest.Range range -> new Applied(this, read(range));
+            case EtcdRequest.Transaction transaction -> apply(transaction);
+            case EtcdRequest.Grant grant -> {
+                TreeSet<Long> granted = new TreeSet<>(leases);
+                granted.add(grant.lease());
+                yield withRevision(new EtcdStore(revision, compacted, entries, granted));
+            }
+            case EtcdRequest.Revoke revoke -> revoke(revoke.lease());
+            case EtcdRequest.Compact compact ->
+                compact.revision() <= compacted || compact.revision() > revision
+                        ? new Applied(this, EtcdResponse.refused())
+                        : new Applied(
+                                new EtcdStore(revision, compact.revision(), entries, leases),
+                                EtcdResponse.incomplete(EtcdResponse.UNKNOWN));
+            // The revision of a defragmentation is that of one member, which may lag behind.
+            case EtcdRequest.Defragment _ -> new Applied(this, EtcdResponse.incomplete(EtcdResponse.UNKNOWN));
+        };
     }
 
     private static Applied withRevision(EtcdStore after) {
@@ -89,16 +84,20 @@ record EtcdStore(long revision, long compacted, TreeMap<String, Entry> entries, 
         for (Step step : holds ? transaction.success() : transaction.failure()) {
             long deleted = 0;
             Result result = null;
-            if (step instanceof Keys keys) {
-                result = find(keys, after);
-            } else if (step instanceof Delete delete) {
-                deleted = after.remove(delete.key()) == null ? 0 : 1;
-                changed |= deleted > 0;
-            } else if (step instanceof Put put && (put.lease() == NO_LEASE || leases.contains(put.lease()))) {
-                Entry before = after.get(put.key());
-                long version = before == null ? 1 : before.version() + 1;
-                after.put(put.key(), new Entry(put.value(), revision + 1, version, put.lease()));
-                changed = true;
+            switch (step) {
+                case Keys keys -> result = find(keys, after);
+                case Delete delete -> {
+                    deleted = after.remove(delete.key()) == null ? 0 : 1;
+                    changed |= deleted > 0;
+                }
+                case Put put
+                when put.lease() == NO_LEASE || leases.contains(put.lease()) -> {
+                    Entry before = after.get(put.key());
+                    long version = before == null ? 1 : before.version() + 1;
+                    after.put(put.key(), new Entry(put.value(), revision + 1, version, put.lease()));
+                    changed = true;
+                }
+                case Put _ -> {}
             }
             results.add(result == null ? new Result(List.of(), 0, deleted) : result);
         }

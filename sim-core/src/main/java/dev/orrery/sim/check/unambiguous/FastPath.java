@@ -33,31 +33,17 @@ public interface FastPath {
 
     /** The fast path for the histories of a model; one that never applies if there is none. */
     static FastPath of(Model<?> model) {
-        if (model instanceof KeyValueModel) {
-            return new RegisterFastPath();
-        }
-        if (model instanceof QueueModel) {
-            return new QueueFastPath();
-        }
-        if (model instanceof StackModel) {
-            return new StackFastPath();
-        }
-        if (model instanceof AppendModel) {
-            return new ListAndSetFastPath("append", true);
-        }
-        if (model instanceof SetModel) {
-            return new ListAndSetFastPath("add", false);
-        }
-        if (model instanceof MutexModel mutex) {
-            return new LockFastPath(mutex);
-        }
-        if (model instanceof LockModel lock) {
-            return new LockFastPath(lock);
-        }
-        if (model instanceof SemaphoreModel semaphore) {
-            return new SemaphoreFastPath(semaphore);
-        }
-        return object -> new Result.NotApplicable(model.getClass().getSimpleName() + " has no fast path");
+        return switch (model) {
+            case KeyValueModel _ -> new RegisterFastPath();
+            case QueueModel _ -> new QueueFastPath();
+            case StackModel _ -> new StackFastPath();
+            case AppendModel _ -> new ListAndSetFastPath("append", true);
+            case SetModel _ -> new ListAndSetFastPath("add", false);
+            case MutexModel mutex -> new LockFastPath(mutex);
+            case LockModel lock -> new LockFastPath(lock);
+            case SemaphoreModel semaphore -> new SemaphoreFastPath(semaphore);
+            default -> object -> new Result.NotApplicable(model.getClass().getSimpleName() + " has no fast path");
+        };
     }
 
     /** The answer of a fast path, with its proof. */

@@ -68,14 +68,15 @@ public final class StackFastPath implements FastPath {
             tasks.push(new Split(certainlyPresent()));
             while (!tasks.isEmpty()) {
                 Task task = tasks.pop();
-                if (task instanceof Place place) {
-                    steps.add(new Step(place.gap(), place.rank(), List.of(place.operation())));
-                } else if (task instanceof Split stretch) {
-                    List<Integer> bottomless = split(stretch.values());
-                    if (!bottomless.isEmpty()) {
-                        return lifetimes.illegal(bottomless.stream()
-                                .flatMapToInt(value -> IntStream.of(lifetimes.put(value), lifetimes.take(value)))
-                                .toArray());
+                switch (task) {
+                    case Place place -> steps.add(new Step(place.gap(), place.rank(), List.of(place.operation())));
+                    case Split stretch -> {
+                        List<Integer> bottomless = split(stretch.values());
+                        if (!bottomless.isEmpty()) {
+                            return lifetimes.illegal(bottomless.stream()
+                                    .flatMapToInt(value -> IntStream.of(lifetimes.put(value), lifetimes.take(value)))
+                                    .toArray());
+                        }
                     }
                 }
             }

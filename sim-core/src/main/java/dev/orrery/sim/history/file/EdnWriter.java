@@ -108,27 +108,16 @@ public final class EdnWriter {
     }
 
     private void writeValue(@Nullable Object value) throws IOException {
-        if (value == null) {
-            out.append("nil");
-        } else if (value instanceof CompareAndSet change) {
-            writePair(change.from(), change.to());
-        } else if (value instanceof Long
-                || value instanceof Integer
-                || value instanceof Boolean
-                || value instanceof Keyword) {
-            out.append(value.toString());
-        } else if (value instanceof BigInteger) {
-            out.append(value.toString()).append('N');
-        } else if (value instanceof BigDecimal) {
-            out.append(value.toString()).append('M');
-        } else if (value instanceof List<?> list) {
-            writeElements("[", list, ']');
-        } else if (value instanceof Set<?> set) {
-            writeElements("#{", set, '}');
-        } else if (value instanceof Map<?, ?> map) {
-            writeMap(map);
-        } else {
-            writeString(value.toString());
+        switch (value) {
+            case null -> out.append("nil");
+            case CompareAndSet change -> writePair(change.from(), change.to());
+            case Long _, Integer _, Boolean _, Keyword _ -> out.append(value.toString());
+            case BigInteger _ -> out.append(value.toString()).append('N');
+            case BigDecimal _ -> out.append(value.toString()).append('M');
+            case List<?> list -> writeElements("[", list, ']');
+            case Set<?> set -> writeElements("#{", set, '}');
+            case Map<?, ?> map -> writeMap(map);
+            default -> writeString(value.toString());
         }
     }
 

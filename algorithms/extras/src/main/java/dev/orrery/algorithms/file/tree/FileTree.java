@@ -400,11 +400,12 @@ public final class FileTree {
 
     private static void describe(String path, Directory directory, List<String> lines) {
         directory.entries.forEach((name, node) -> {
-            if (node instanceof Directory below) {
-                lines.add(path + name + "/");
-                describe(path + name + "/", below, lines);
-            } else if (node instanceof TreeFile file) {
-                lines.add(path + name + " " + file.contents());
+            switch (node) {
+                case Directory below -> {
+                    lines.add(path + name + "/");
+                    describe(path + name + "/", below, lines);
+                }
+                case TreeFile file -> lines.add(path + name + " " + file.contents());
             }
         });
     }

@@ -219,27 +219,25 @@ public class FilesModel implements Model<FileTree>, ModelProvider {
 
     private static boolean isAnswer(@Nullable Object expected, Operation operation) {
         Object answer = operation.output();
-        if (expected instanceof FileError error) {
-            return error.keyword().equals(answer) || error.text().equals(answer);
-        }
-        if (expected instanceof Contents contents) {
-            return contents.areReadAs(answer);
-        }
-        if (expected instanceof Bytes bytes) {
-            return bytes.areReadAs(answer);
-        }
-        if (expected instanceof List<?> names) {
-            return answer == null
-                    ? names.isEmpty()
-                    : answer instanceof List<?> list
-                            && list.size() == names.size()
-                            && list.stream().allMatch(String.class::isInstance)
-                            && new TreeSet<>(list).equals(new TreeSet<>(names));
-        }
-        return switch (operation.f()) {
-            case "open" -> !(answer instanceof Keyword);
-            case "pwrite" -> answer == null || answer.equals(operation.input()) || answer.equals(size(operation, 2));
-            default -> answer == null || Objects.equals(answer, operation.input());
+        return switch (expected) {
+            case FileError error ->
+                error.keyword().equals(answer) || error.text().equals(answer);
+            case Contents contents -> contents.areReadAs(answer);
+            case Bytes bytes -> bytes.areReadAs(answer);
+            case List<?> names ->
+                answer == null
+                        ? names.isEmpty()
+                        : answer instanceof List<?> list
+                                && list.size() == names.size()
+                                && list.stream().allMatch(String.class::isInstance)
+                                && new TreeSet<>(list).equals(new TreeSet<>(names));
+            case null, default ->
+                switch (operation.f()) {
+                    case "open" -> !(answer instanceof Keyword);
+                    case "pwrite" ->
+                        answer == null || answer.equals(operation.input()) || answer.equals(size(operation, 2));
+                    default -> answer == null || Objects.equals(answer, operation.input());
+                };
         };
     }
 

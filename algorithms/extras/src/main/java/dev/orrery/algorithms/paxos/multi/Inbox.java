@@ -36,26 +36,17 @@ final class Inbox {
         if (role == null) {
             return;
         }
-        if (message instanceof Accept request) {
-            accept(from, request);
-        } else if (message instanceof Accepted answer) {
-            role.accepted(from, answer);
-        } else if (message instanceof Prepare request) {
-            prepare(from, request);
-        } else if (message instanceof Promise answer) {
-            role.promise(from, answer);
-        } else if (message instanceof Preempted answer) {
-            role.preempted(answer);
-        } else if (message instanceof Canvass request) {
-            canvass(from, request);
-        } else if (message instanceof CanvassReply answer) {
-            role.canvassReply(from, answer);
-        } else if (message instanceof CatchUp request) {
-            learner.answer(from, request);
-        } else if (message instanceof Decided answer) {
-            learner.decided(from, answer);
-        } else if (message instanceof SnapshotPart part) {
-            learner.received(from, part);
+        switch (message) {
+            case Accept request -> accept(from, request);
+            case Accepted answer -> role.accepted(from, answer);
+            case Prepare request -> prepare(from, request);
+            case Promise answer -> role.promise(from, answer);
+            case Preempted answer -> role.preempted(answer);
+            case Canvass request -> canvass(from, request);
+            case CanvassReply answer -> role.canvassReply(from, answer);
+            case CatchUp request -> learner.answer(from, request);
+            case Decided answer -> learner.decided(from, answer);
+            case SnapshotPart part -> learner.received(from, part);
         }
     }
 

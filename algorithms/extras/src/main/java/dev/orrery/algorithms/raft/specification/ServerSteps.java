@@ -4,7 +4,10 @@ import dev.orrery.algorithms.raft.LogView;
 import dev.orrery.algorithms.raft.RaftMessage;
 import dev.orrery.algorithms.raft.RaftMessage.AppendEntries;
 import dev.orrery.algorithms.raft.RaftMessage.AppendEntriesReply;
+import dev.orrery.algorithms.raft.RaftMessage.InstallSnapshot;
+import dev.orrery.algorithms.raft.RaftMessage.InstallSnapshotReply;
 import dev.orrery.algorithms.raft.RaftMessage.RequestPreVote;
+import dev.orrery.algorithms.raft.RaftMessage.RequestPreVoteReply;
 import dev.orrery.algorithms.raft.RaftMessage.RequestVote;
 import dev.orrery.algorithms.raft.RaftMessage.RequestVoteReply;
 import dev.orrery.algorithms.raft.RaftMessage.TimeoutNow;
@@ -118,16 +121,14 @@ final class ServerSteps {
                 write(Action.LEARN_TERM, sent.from(), null, later);
             }
         }
-        if (message instanceof AppendEntries request) {
-            appendEntries(sent.from(), request, log);
-        } else if (message instanceof TimeoutNow) {
-            write(Action.TIMEOUT_NOW, sent.from(), message, vars.committed(now.commitIndex()));
-        } else if (message instanceof RequestVote) {
-            write(Action.HANDLE_REQUEST_VOTE_REQUEST, sent.from(), message, vars.votedFor(now.votedFor()));
-        } else if (message instanceof RequestVoteReply) {
-            response(Action.HANDLE_REQUEST_VOTE_RESPONSE, sent);
-        } else if (message instanceof AppendEntriesReply) {
-            response(Action.HANDLE_APPEND_ENTRIES_RESPONSE, sent);
+        switch (message) {
+            case AppendEntries request -> appendEntries(sent.from(), request, log);
+            case TimeoutNow _ -> write(Action.TIMEOUT_NOW, sent.from(), message, vars.committed(now.commitIndex()));
+            case RequestVote _ ->
+                write(Action.HANDLE_REQUEST_VOTE_REQUEST, sent.from(), message, vars.votedFor(now.votedFor()));
+            case RequestVoteReply _ -> response(Action.HANDLE_REQUEST_VOTE_RESPONSE, sent);
+            case AppendEntriesReply _ -> response(Action.HANDLE_APPEND_ENTRIES_RESPONSE, sent);
+            case RequestPreVote _, RequestPreVoteReply _, InstallSnapshot _, InstallSnapshotReply _ -> {}
         }
     }
 

@@ -4,8 +4,13 @@ import dev.orrery.algorithms.raft.Entry;
 import dev.orrery.algorithms.raft.RaftMessage;
 import dev.orrery.algorithms.raft.RaftMessage.AppendEntries;
 import dev.orrery.algorithms.raft.RaftMessage.AppendEntriesReply;
+import dev.orrery.algorithms.raft.RaftMessage.InstallSnapshot;
+import dev.orrery.algorithms.raft.RaftMessage.InstallSnapshotReply;
+import dev.orrery.algorithms.raft.RaftMessage.RequestPreVote;
+import dev.orrery.algorithms.raft.RaftMessage.RequestPreVoteReply;
 import dev.orrery.algorithms.raft.RaftMessage.RequestVote;
 import dev.orrery.algorithms.raft.RaftMessage.RequestVoteReply;
+import dev.orrery.algorithms.raft.RaftMessage.TimeoutNow;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,13 +23,12 @@ final class SpecifiedMessages {
      * it has no such message.
      */
     static List<RaftMessage> of(RaftMessage message) {
-        if (message instanceof AppendEntries request) {
-            return of(request);
-        }
-        boolean known = message instanceof RequestVote
-                || message instanceof RequestVoteReply
-                || message instanceof AppendEntriesReply;
-        return known ? List.of(message) : List.of();
+        return switch (message) {
+            case AppendEntries request -> of(request);
+            case RequestVote _, RequestVoteReply _, AppendEntriesReply _ -> List.of(message);
+            case RequestPreVote _, RequestPreVoteReply _, TimeoutNow _, InstallSnapshot _, InstallSnapshotReply _ ->
+                List.of();
+        };
     }
 
     /** Returns the first equivalent message; the message itself if there is none. */

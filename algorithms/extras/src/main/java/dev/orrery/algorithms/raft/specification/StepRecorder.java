@@ -129,11 +129,15 @@ public final class StepRecorder implements Observer, Invariant {
         SentMessage sent = new SentMessage(events.node(event), events.peer(event), message);
         messages.put(event, sent);
         ServerSteps sender = servers.get(sent.from());
-        if (sender != null && message instanceof RequestVote) {
-            sender.write(Action.REQUEST_VOTE, sent.to(), message, events.time(event));
-        } else if (sender != null && message instanceof AppendEntries) {
-            SpecifiedMessages.of(message)
-                    .forEach(single -> sender.write(Action.APPEND_ENTRIES, sent.to(), single, events.time(event)));
+        if (sender != null) {
+            switch (message) {
+                case RequestVote _ -> sender.write(Action.REQUEST_VOTE, sent.to(), message, events.time(event));
+                case AppendEntries _ ->
+                    SpecifiedMessages.of(message)
+                            .forEach(single ->
+                                    sender.write(Action.APPEND_ENTRIES, sent.to(), single, events.time(event)));
+                default -> {}
+            }
         }
     }
 

@@ -93,21 +93,20 @@ public final class PaxosCommit implements Process {
 
     @Override
     public void receive(NodeId from, Message message) {
-        if (message instanceof BeginCommit begin) {
-            group.managers().subList(1, group.managers().size()).forEach(other -> send(other, new Prepare()));
-            accept(new Propose(0, List.of(begin.vote())));
-        } else if (message instanceof Prepare) {
-            vote();
-        } else if (message instanceof Propose proposal) {
-            accept(proposal);
-        } else if (message instanceof Accepted report) {
-            learn(from, report);
-        } else if (message instanceof Collect question) {
-            promise(from, question);
-        } else if (message instanceof Promise promise) {
-            propose(from, promise);
-        } else if (message instanceof Outcome decision) {
-            end(decision.isCommitted());
+        if (!(message instanceof CommitMessage known)) {
+            return;
+        }
+        switch (known) {
+            case BeginCommit begin -> {
+                group.managers().subList(1, group.managers().size()).forEach(other -> send(other, new Prepare()));
+                accept(new Propose(0, List.of(begin.vote())));
+            }
+            case Prepare _ -> vote();
+            case Propose proposal -> accept(proposal);
+            case Accepted report -> learn(from, report);
+            case Collect question -> promise(from, question);
+            case Promise promise -> propose(from, promise);
+            case Outcome decision -> end(decision.isCommitted());
         }
     }
 

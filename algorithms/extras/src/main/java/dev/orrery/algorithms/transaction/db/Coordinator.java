@@ -202,10 +202,11 @@ final class Coordinator {
             if (!running.containsKey(id)) {
                 return;
             }
-            if (answer instanceof Granted granted) {
-                execute(transaction, next, granted.token());
-            } else if (answer instanceof Refused refused) {
-                abort(transaction, new AbortReason(refused.cause(), refused.key(), refused.details()));
+            switch (answer) {
+                case Granted granted -> execute(transaction, next, granted.token());
+                case Refused refused ->
+                    abort(transaction, new AbortReason(refused.cause(), refused.key(), refused.details()));
+                case Waits _ -> {} // Handled above.
             }
         });
     }

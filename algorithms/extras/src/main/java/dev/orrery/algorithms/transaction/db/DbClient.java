@@ -79,49 +79,46 @@ final class DbClient implements Client {
     public void receive(NodeId from, Message message) {
         RestartGuard.respond(host, from, message);
         Completion pending = completion;
-        if (pending != null && message instanceof Elsewhere elsewhere && elsewhere.message() instanceof Run run) {
-            // It was not executed, so another server may get it.
-            if (run.request().equals(request) && from.equals(servers.get(target))) {
-                useNextServer();
-                ask.cancel();
-                host.after("send-elsewhere", PAUSE_NANOS, () -> sendAgain(run));
+        switch (message) {
+            case Elsewhere(Run run)
+            when pending != null -> {
+                // It was not executed, so another server may get it.
+                if (run.request().equals(request) && from.equals(servers.get(target))) {
+                    useNextServer();
+                    ask.cancel();
+                    host.after("send-elsewhere", PAUSE_NANOS, () -> sendAgain(run));
+                }
             }
-            return;
-        }
-        if (message instanceof Elsewhere elsewhere
-                && elsewhere.message() instanceof Question question
-                && question.request().equals(request)) {
-            giveUp(from + " does not lead its group");
-            return;
-        }
-        if (message instanceof Progress progress && progress.request().equals(request)) {
-            if (!progress.isWorking()) {
+            case Elsewhere(Question question)
+            when question.request().equals(request) -> giveUp(from + " does not lead its group");
+            case Progress progress
+            when progress.request().equals(request) && !progress.isWorking() ->
                 giveUp(from + " does not know the transaction");
+            case Result result
+            when pending != null && result.request().equals(request) -> {
+                end();
+                if (result.isCommitted()) {
+                    pending.ok(result.answer());
+                } else {
+                    pending.fail(result.error());
+                }
             }
-            return;
-        }
-        if (pending == null
-                || !(message instanceof Result result)
-                || !result.request().equals(request)) {
-            return;
-        }
-        end();
-        if (result.isCommitted()) {
-            pending.ok(result.answer());
-        } else {
-            pending.fail(result.error());
+            default -> {}
         }
     }
 
     @Override
     public void refused(NodeId to, Message message) {
         Completion pending = completion;
-        if (pending != null && message instanceof Run run && run.request().equals(request)) {
-            end();
-            useNextServer();
-            pending.fail(to + " refused the connection");
-        } else if (message instanceof Question question && question.request().equals(request)) {
-            giveUp(to + " is down");
+        switch (message) {
+            case Run run
+            when pending != null && run.request().equals(request) -> {
+                end();
+                useNextServer();
+                pending.fail(to + " refused the connection");
+            }
+            case Question question when question.request().equals(request) -> giveUp(to + " is down");
+            default -> {}
         }
     }
 

@@ -69,14 +69,19 @@ final class DbServer implements Process, TransactionProcess {
     }
 
     private void handle(NodeId from, Message message) {
-        if (service != null && !running && message instanceof Run run) {
-            // It may be long until the lock service answers.
-            engine.decline(run);
-            host.send(from, new Elsewhere(run));
-        } else if (message instanceof DbMessage known) {
-            engine.receive(from, known);
-        } else if (service != null) {
-            service.receive(from, message);
+        switch (message) {
+            case Run run
+            when service != null && !running -> {
+                // It may be long until the lock service answers.
+                engine.decline(run);
+                host.send(from, new Elsewhere(run));
+            }
+            case DbMessage known -> engine.receive(from, known);
+            default -> {
+                if (service != null) {
+                    service.receive(from, message);
+                }
+            }
         }
     }
 

@@ -128,20 +128,20 @@ final class GroupServer implements RaftGroups, TransactionProcess {
     }
 
     private void handle(NodeId from, Message message) {
-        if (message instanceof Elsewhere elsewhere) {
-            groupHost.sendElsewhere(from, elsewhere.message());
-        } else if (message instanceof DbMessage transaction) {
-            TransactionEngine engine = engine();
-            if (engine == null) {
-                host.send(from, new Elsewhere(returned(transaction)));
-                return;
+        switch (message) {
+            case Elsewhere elsewhere -> groupHost.sendElsewhere(from, elsewhere.message());
+            case DbMessage transaction -> {
+                TransactionEngine engine = engine();
+                if (engine == null) {
+                    host.send(from, new Elsewhere(returned(transaction)));
+                    return;
+                }
+                groupHost.leads(from);
+                if (!(transaction instanceof Run run) || recordIfNew(run.request())) {
+                    engine.receive(groups.of(from), transaction);
+                }
             }
-            groupHost.leads(from);
-            if (!(transaction instanceof Run run) || recordIfNew(run.request())) {
-                engine.receive(groups.of(from), transaction);
-            }
-        } else {
-            member.raft().receive(from, message);
+            default -> member.raft().receive(from, message);
         }
     }
 
@@ -150,17 +150,20 @@ final class GroupServer implements RaftGroups, TransactionProcess {
      * been executed, only the question about it.
      */
     private DbMessage returned(DbMessage message) {
-        if (message instanceof Run run) {
-            if (!recordIfNew(run.request())) {
-                return returned(new Question(run.request()));
+        return switch (message) {
+            case Run run -> {
+                if (!recordIfNew(run.request())) {
+                    yield returned(new Question(run.request()));
+                }
+                declined.put(run.request().session(), run);
+                yield run;
             }
-            declined.put(run.request().session(), run);
-        }
-        if (message instanceof Question question) {
-            Run latest = declined.get(question.request().session());
-            return latest != null && latest.request().equals(question.request()) ? latest : question;
-        }
-        return message;
+            case Question question -> {
+                Run latest = declined.get(question.request().session());
+                yield latest != null && latest.request().equals(question.request()) ? latest : question;
+            }
+            default -> message;
+        };
     }
 
     private boolean recordIfNew(RequestId request) {

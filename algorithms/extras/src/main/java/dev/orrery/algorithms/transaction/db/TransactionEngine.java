@@ -5,6 +5,7 @@ import dev.orrery.algorithms.transaction.db.DbLog.Entry;
 import dev.orrery.algorithms.transaction.db.DbMessage.Acknowledged;
 import dev.orrery.algorithms.transaction.db.DbMessage.Decision;
 import dev.orrery.algorithms.transaction.db.DbMessage.Edge;
+import dev.orrery.algorithms.transaction.db.DbMessage.Elsewhere;
 import dev.orrery.algorithms.transaction.db.DbMessage.Execute;
 import dev.orrery.algorithms.transaction.db.DbMessage.Executed;
 import dev.orrery.algorithms.transaction.db.DbMessage.Inquiry;
@@ -12,7 +13,9 @@ import dev.orrery.algorithms.transaction.db.DbMessage.Ping;
 import dev.orrery.algorithms.transaction.db.DbMessage.Pong;
 import dev.orrery.algorithms.transaction.db.DbMessage.Prepare;
 import dev.orrery.algorithms.transaction.db.DbMessage.Probe;
+import dev.orrery.algorithms.transaction.db.DbMessage.Progress;
 import dev.orrery.algorithms.transaction.db.DbMessage.Question;
+import dev.orrery.algorithms.transaction.db.DbMessage.Result;
 import dev.orrery.algorithms.transaction.db.DbMessage.Run;
 import dev.orrery.algorithms.transaction.db.DbMessage.Victim;
 import dev.orrery.algorithms.transaction.db.DbMessage.Vote;
@@ -112,36 +115,23 @@ final class TransactionEngine implements ResourceManager {
             return;
         }
         coordinator.hears(from);
-        if (known instanceof Run run) {
-            coordinator.run(from, run);
-        } else if (known instanceof Question question) {
-            coordinator.tellProgress(from, question.request());
-        } else if (known instanceof Execute execute) {
-            participant.execute(execute);
-        } else if (known instanceof Executed executed) {
-            coordinator.executed(from, executed);
-        } else if (known instanceof Waiting waiting) {
-            coordinator.waits(from, waiting.transaction());
-        } else if (known instanceof Ping) {
-            host.send(from, new Pong());
-        } else if (known instanceof Prepare prepare) {
-            participant.prepare(prepare);
-        } else if (known instanceof Vote vote) {
-            coordinator.voted(from, vote);
-        } else if (known instanceof Decision decision) {
-            participant.decide(decision);
-        } else if (known instanceof Acknowledged acknowledged) {
-            coordinator.acknowledged(from, acknowledged.transaction());
-        } else if (known instanceof Inquiry inquiry) {
-            coordinator.inquired(from, inquiry.transaction());
-        } else if (known instanceof WaitsFor waits) {
-            detector.learn(from, waits.edges());
-        } else if (known instanceof Probe probe) {
-            coordinator.probes().receive(probe);
-        } else if (known instanceof WaitProbe probe) {
-            participant.probed(probe);
-        } else if (known instanceof Victim victim) {
-            coordinator.abortVictim(victim.transaction(), victim.older());
+        switch (known) {
+            case Run run -> coordinator.run(from, run);
+            case Question question -> coordinator.tellProgress(from, question.request());
+            case Execute execute -> participant.execute(execute);
+            case Executed executed -> coordinator.executed(from, executed);
+            case Waiting waiting -> coordinator.waits(from, waiting.transaction());
+            case Ping _ -> host.send(from, new Pong());
+            case Prepare prepare -> participant.prepare(prepare);
+            case Vote vote -> coordinator.voted(from, vote);
+            case Decision decision -> participant.decide(decision);
+            case Acknowledged acknowledged -> coordinator.acknowledged(from, acknowledged.transaction());
+            case Inquiry inquiry -> coordinator.inquired(from, inquiry.transaction());
+            case WaitsFor waits -> detector.learn(from, waits.edges());
+            case Probe probe -> coordinator.probes().receive(probe);
+            case WaitProbe probe -> participant.probed(probe);
+            case Victim victim -> coordinator.abortVictim(victim.transaction(), victim.older());
+            case Result _, Progress _, Pong _, Elsewhere _ -> {}
         }
         if (!tick.isSet()) {
             setTick();

@@ -80,13 +80,14 @@ public final class LockService implements StateMachine, LockTable.Listener {
     }
 
     private LockAnswer answer(Long session, LockRequest request) {
-        if (request instanceof Acquire acquire) {
-            return acquire(session, acquire);
-        }
-        if (request instanceof Release release) {
-            end(release.transaction());
-        }
-        return new Granted(++token);
+        return switch (request) {
+            case Acquire acquire -> acquire(session, acquire);
+            case Release release -> {
+                end(release.transaction());
+                yield new Granted(++token);
+            }
+            case LockRequest.NextToken _ -> new Granted(++token);
+        };
     }
 
     private LockAnswer acquire(Long session, Acquire request) {

@@ -174,10 +174,10 @@ final class Attempt {
         callAll(requests, answers -> {
             long newest = 0;
             for (GroupAnswer answer : answers) {
-                if (answer instanceof GroupAnswer.Uncertain uncertain) {
-                    newest = Math.max(newest, uncertain.timestamp());
-                } else if (answer instanceof GroupAnswer.Values values) {
-                    values.reads().forEach(this::keep);
+                switch (answer) {
+                    case GroupAnswer.Uncertain uncertain -> newest = Math.max(newest, uncertain.timestamp());
+                    case GroupAnswer.Values values -> values.reads().forEach(this::keep);
+                    default -> {}
                 }
             }
             if (newest == 0) {

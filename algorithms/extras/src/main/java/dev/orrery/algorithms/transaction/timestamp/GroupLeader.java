@@ -125,24 +125,21 @@ final class GroupLeader implements GroupMember.Service {
             reply.with(new GroupAnswer.NotLeader());
         } else if (!source.isPlausible(request.clockTime())) {
             refuse(reply, "a clock is ahead of that of " + host.self() + " by more than clock-bound allows");
-        } else if (request instanceof Read read) {
-            reads.cover(read.time().until(), () -> read(read, reply));
-        } else if (request instanceof Refresh refresh) {
-            reads.cover(refresh.to(), () -> refresh(refresh, reply));
-        } else if (request instanceof Prewrite prewrite) {
-            prewrite(prewrite, reply);
-        } else if (request instanceof End end) {
-            end(end, reply);
-        } else if (request instanceof AskOutcome question) {
-            settle(question.transaction(), reply);
-        } else if (request instanceof ConfirmIntents question) {
-            proposals.confirm(
-                    question.transaction(),
-                    question.timestamp(),
-                    rules.preventsMissingIntents(),
-                    isPlaced -> reply.with(new GroupAnswer.Confirmed(isPlaced)));
-        } else if (request instanceof TakeTimestamp take) {
-            oracle.answer(take, reply);
+        } else {
+            switch (request) {
+                case Read read -> reads.cover(read.time().until(), () -> read(read, reply));
+                case Refresh refresh -> reads.cover(refresh.to(), () -> refresh(refresh, reply));
+                case Prewrite prewrite -> prewrite(prewrite, reply);
+                case End end -> end(end, reply);
+                case AskOutcome question -> settle(question.transaction(), reply);
+                case ConfirmIntents question ->
+                    proposals.confirm(
+                            question.transaction(),
+                            question.timestamp(),
+                            rules.preventsMissingIntents(),
+                            isPlaced -> reply.with(new GroupAnswer.Confirmed(isPlaced)));
+                case TakeTimestamp take -> oracle.answer(take, reply);
+            }
         }
     }
 

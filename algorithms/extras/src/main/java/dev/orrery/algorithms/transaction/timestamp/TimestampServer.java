@@ -123,12 +123,11 @@ final class TimestampServer implements Outcomes.Source, Outcomes, ResourceManage
 
     @Override
     public void receive(NodeId from, Message request, Reply reply) {
-        if (request instanceof Run run) {
-            guard.admit(from, run.sentAt(), () -> coordinator.run(run, reply));
-        } else if (request instanceof Question question) {
-            coordinator.tellProgress(question, reply);
-        } else if (request instanceof GroupRequest toGroup) {
-            handle(toGroup, reply);
+        switch (request) {
+            case Run run -> guard.admit(from, run.sentAt(), () -> coordinator.run(run, reply));
+            case Question question -> coordinator.tellProgress(question, reply);
+            case GroupRequest toGroup -> handle(toGroup, reply);
+            default -> {}
         }
     }
 

@@ -21,13 +21,14 @@ final class MetricSummary {
 
     static List<String> lines(RunResult result, boolean verbose) {
         List<String> lines = new ArrayList<>();
-        if (result.lock() instanceof JobRuns job) {
-            lines.add(TextLayout.field(
-                    "job",
-                    Format.count(job.periods().size(), "period") + ", duplicate-runs " + Format.count(job.duplicates())
-                            + ", missed-periods " + Format.count(job.missed())));
-        } else if (result.lock() instanceof Leadership leaders) {
-            lines.add(TextLayout.field("election", election(leaders, verbose)));
+        switch (result.lock()) {
+            case JobRuns job ->
+                lines.add(TextLayout.field(
+                        "job",
+                        Format.count(job.periods().size(), "period") + ", duplicate-runs "
+                                + Format.count(job.duplicates()) + ", missed-periods " + Format.count(job.missed())));
+            case Leadership leaders -> lines.add(TextLayout.field("election", election(leaders, verbose)));
+            case null -> {}
         }
         LoadBalance balance = result.balance();
         // One ratio for the whole run says little about the requests if servers failed.

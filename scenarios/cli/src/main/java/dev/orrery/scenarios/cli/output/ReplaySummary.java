@@ -28,25 +28,24 @@ public final class ReplaySummary {
     }
 
     private static List<String> lines(Replay replay, StatusSymbols symbols) {
-        if (replay instanceof Replay.Same same) {
-            Extent extent = same.result().extent();
-            return List.of(symbols.success("IDENTICAL") + "  " + Format.count(extent.events(), "event") + " until "
-                    + Durations.brief(extent.virtualNanos()) + ", digest " + Codec.hexadecimal(extent.digest()));
-        }
-        if (replay instanceof Replay.SamePath path) {
-            return List.of(symbols.success("IDENTICAL") + "  all " + Format.count(path.steps(), "step")
-                    + " of the counterexample");
-        }
-        if (replay instanceof Replay.Truncated truncated) {
-            return List.of(symbols.uncertain("TRUNCATED") + "  the trace is incomplete; its "
-                    + Format.count(truncated.events(), "event") + " are identical");
-        }
-        if (replay instanceof Replay.Different different) {
-            List<String> lines = new ArrayList<>();
-            lines.add(symbols.failure("DIFFERENT") + "  " + different.where());
-            lines.addAll(LineDifference.of("recorded", different.recorded(), "replayed", different.replayed()));
-            return lines;
-        }
-        throw new IllegalStateException("unknown outcome " + replay);
+        return switch (replay) {
+            case Replay.Same same -> {
+                Extent extent = same.result().extent();
+                yield List.of(symbols.success("IDENTICAL") + "  " + Format.count(extent.events(), "event") + " until "
+                        + Durations.brief(extent.virtualNanos()) + ", digest " + Codec.hexadecimal(extent.digest()));
+            }
+            case Replay.SamePath path ->
+                List.of(symbols.success("IDENTICAL") + "  all " + Format.count(path.steps(), "step")
+                        + " of the counterexample");
+            case Replay.Truncated truncated ->
+                List.of(symbols.uncertain("TRUNCATED") + "  the trace is incomplete; its "
+                        + Format.count(truncated.events(), "event") + " are identical");
+            case Replay.Different different -> {
+                List<String> lines = new ArrayList<>();
+                lines.add(symbols.failure("DIFFERENT") + "  " + different.where());
+                lines.addAll(LineDifference.of("recorded", different.recorded(), "replayed", different.replayed()));
+                yield lines;
+            }
+        };
     }
 }

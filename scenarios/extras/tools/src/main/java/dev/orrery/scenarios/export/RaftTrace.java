@@ -74,21 +74,27 @@ final class RaftTrace implements TlaTrace {
     }
 
     private String message(RaftMessage message) {
-        if (message instanceof RequestVote request) {
-            return head("RequestVoteRequest", message) + ", mlastLogTerm |-> " + request.lastLogTerm()
-                    + ", mlastLogIndex |-> " + request.lastLogIndex();
-        } else if (message instanceof RequestVoteReply reply) {
-            return head("RequestVoteResponse", message) + ", mvoteGranted |-> " + bool(reply.voteGranted());
-        } else if (message instanceof AppendEntries request) {
-            return head("AppendEntriesRequest", message) + ", mprevLogIndex |-> " + request.prevLogIndex()
-                    + ", mprevLogTerm |-> " + request.prevLogTerm() + ", mentries |-> <<"
-                    + request.entries().stream().map(this::entry).collect(Collectors.joining(", "))
-                    + ">>, mcommitIndex |-> " + request.leaderCommit();
-        } else if (message instanceof AppendEntriesReply reply) {
-            return head("AppendEntriesResponse", message) + ", msuccess |-> " + bool(reply.success())
-                    + ", mmatchIndex |-> " + (reply.success() ? reply.index() : 0);
-        }
-        return head(message.getClass().getSimpleName(), message);
+        return switch (message) {
+            case RequestVote request ->
+                head("RequestVoteRequest", message) + ", mlastLogTerm |-> " + request.lastLogTerm()
+                        + ", mlastLogIndex |-> " + request.lastLogIndex();
+            case RequestVoteReply reply ->
+                head("RequestVoteResponse", message) + ", mvoteGranted |-> " + bool(reply.voteGranted());
+            case AppendEntries request ->
+                head("AppendEntriesRequest", message) + ", mprevLogIndex |-> " + request.prevLogIndex()
+                        + ", mprevLogTerm |-> " + request.prevLogTerm() + ", mentries |-> <<"
+                        + request.entries().stream().map(this::entry).collect(Collectors.joining(", "))
+                        + ">>, mcommitIndex |-> " + request.leaderCommit();
+            case AppendEntriesReply reply ->
+                head("AppendEntriesResponse", message) + ", msuccess |-> " + bool(reply.success())
+                        + ", mmatchIndex |-> " + (reply.success() ? reply.index() : 0);
+            case RaftMessage.RequestPreVote _,
+                    RaftMessage.RequestPreVoteReply _,
+                    RaftMessage.TimeoutNow _,
+                    RaftMessage.InstallSnapshot _,
+                    RaftMessage.InstallSnapshotReply _ ->
+                head(message.getClass().getSimpleName(), message);
+        };
     }
 
     private static String head(String type, RaftMessage message) {

@@ -60,9 +60,10 @@ final class LongForm {
     }
 
     private static String flow(YamlNode node) {
-        if (node instanceof Sequence list) {
-            return list.items().stream().map(LongForm::flow).collect(Collectors.joining(", ", "[", "]"));
-        }
-        return node instanceof Scalar scalar ? Flow.text(scalar.text()) : "{…}";
+        return switch (node) {
+            case Sequence list -> list.items().stream().map(LongForm::flow).collect(Collectors.joining(", ", "[", "]"));
+            case Scalar scalar -> Flow.text(scalar.text());
+            case YamlNode.Mapping _ -> "{…}";
+        };
     }
 }

@@ -166,14 +166,11 @@ public final class Scope {
 
     /** As {@link #wrongKind(YamlNode, String)}, with a cure at the end of the message. */
     void wrongKind(YamlNode at, String expected, String cure) {
-        String found = "a string";
-        if (at instanceof YamlNode.Mapping) {
-            found = "a mapping";
-        } else if (at instanceof YamlNode.Sequence) {
-            found = "a list";
-        } else if (at instanceof YamlNode.Scalar scalar && scalar.text().isEmpty()) {
-            found = "nothing";
-        }
+        String found = switch (at) {
+            case YamlNode.Mapping _ -> "a mapping";
+            case YamlNode.Sequence _ -> "a list";
+            case YamlNode.Scalar scalar -> scalar.text().isEmpty() ? "nothing" : "a string";
+        };
         problem(ProblemCode.WRONG_KIND, at, "expected " + expected + ", found " + found + cure);
     }
 

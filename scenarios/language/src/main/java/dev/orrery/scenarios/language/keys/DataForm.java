@@ -29,23 +29,28 @@ enum DataForm implements Form<Object> {
 
     @Override
     public @Nullable Object read(YamlNode node, Scope scope) {
-        if (node instanceof YamlNode.Sequence sequence) {
-            List<@Nullable Object> items = new ArrayList<>();
-            for (YamlNode item : sequence.items()) {
-                Object value = isNull(item) ? null : read(item, scope);
-                if (value == null && !isNull(item)) {
-                    return null;
+        return switch (node) {
+            case YamlNode.Sequence sequence -> {
+                List<@Nullable Object> items = new ArrayList<>();
+                for (YamlNode item : sequence.items()) {
+                    Object value = isNull(item) ? null : read(item, scope);
+                    if (value == null && !isNull(item)) {
+                        yield null;
+                    }
+                    items.add(value);
                 }
-                items.add(value);
+                yield Collections.unmodifiableList(items);
             }
-            return Collections.unmodifiableList(items);
-        }
-        if (!(node instanceof YamlNode.Scalar scalar) || scalar.text().isEmpty()) {
-            scope.wrongKind(node, expected());
-            return null;
-        }
-        String text = scalar.text();
-        return scalar.plain() && text.matches("-?[0-9]{1,18}") ? (Object) Long.valueOf(text) : text;
+            case YamlNode.Scalar scalar
+            when !scalar.text().isEmpty() -> {
+                String text = scalar.text();
+                yield scalar.plain() && text.matches("-?[0-9]{1,18}") ? (Object) Long.valueOf(text) : text;
+            }
+            case YamlNode.Scalar _, YamlNode.Mapping _ -> {
+                scope.wrongKind(node, expected());
+                yield null;
+            }
+        };
     }
 
     private static boolean isNull(YamlNode node) {

@@ -25,20 +25,21 @@ final class EnvironmentForm implements Form<Map<String, String>> {
     public @Nullable Map<String, String> read(YamlNode node, Scope scope) {
         int earlier = scope.errors();
         Map<String, String> variables = new LinkedHashMap<>();
-        if (node instanceof YamlNode.Mapping mapping) {
-            for (YamlNode.Entry entry : mapping.entries()) {
-                String value = entry.value() instanceof YamlNode.Scalar text
-                                && !(text.plain() && text.text().matches("~?|null"))
-                        ? "=" + text.text()
-                        : "";
-                add(entry.key().text() + value, entry.key(), variables, scope);
+        switch (node) {
+            case YamlNode.Mapping mapping -> {
+                for (YamlNode.Entry entry : mapping.entries()) {
+                    String value = entry.value() instanceof YamlNode.Scalar text
+                                    && !(text.plain() && text.text().matches("~?|null"))
+                            ? "=" + text.text()
+                            : "";
+                    add(entry.key().text() + value, entry.key(), variables, scope);
+                }
             }
-        } else if (node instanceof YamlNode.Sequence list) {
-            list.items()
-                    .forEach(item ->
-                            add(item instanceof YamlNode.Scalar text ? text.text() : "", item, variables, scope));
-        } else {
-            scope.wrongKind(node, expected());
+            case YamlNode.Sequence list ->
+                list.items()
+                        .forEach(item ->
+                                add(item instanceof YamlNode.Scalar text ? text.text() : "", item, variables, scope));
+            case YamlNode.Scalar _ -> scope.wrongKind(node, expected());
         }
         return scope.errors() == earlier ? Collections.unmodifiableMap(variables) : null;
     }

@@ -184,11 +184,12 @@ public final class FaultKeys {
                 Flow.read(key.form(), parameters.isEmpty() ? key.examples().get(0) : parameters);
         FaultAction action = example.action();
         boolean restarts = action instanceof ProcessFault.Shutdown;
-        if (action instanceof ProcessFault.Shutdown shutdown) {
-            action = shutdown.restartingAfter(DurationRange.exactly(length));
-        } else if (action instanceof LinkFault link) {
+        switch (action) {
+            case ProcessFault.Shutdown shutdown -> action = shutdown.restartingAfter(DurationRange.exactly(length));
             // Some servers talk only to clients.
-            action = link.withLinks(new Links(link.links().direction(), Links.Peers.ALL));
+            case LinkFault link ->
+                action = link.withLinks(new Links(link.links().direction(), Links.Peers.ALL));
+            default -> {}
         }
         Timing timing = restarts || example.lasts() ? new Every(DurationRange.exactly(period)) : new At(period);
         if (!event.isEmpty()) {

@@ -181,19 +181,21 @@ final class InputFiles implements FileForm.Source {
         for (YamlNode.Entry entry : scenario.entries()) {
             String key = entry.key().text();
             body.append(key).append(':');
-            if (entry.value() instanceof YamlNode.Mapping inner
-                    && !inner.entries().isEmpty()
-                    && !key.equals("system")) {
-                for (YamlNode.Entry part : inner.entries()) {
-                    body.append("\n  ").append(flow(part, key, notes));
+            switch (entry.value()) {
+                case YamlNode.Mapping inner
+                when !inner.entries().isEmpty() && !key.equals("system") -> {
+                    for (YamlNode.Entry part : inner.entries()) {
+                        body.append("\n  ").append(flow(part, key, notes));
+                    }
                 }
-            } else if (entry.value() instanceof YamlNode.Sequence list
-                    && !list.items().isEmpty()) {
-                for (int i = 0; i < list.items().size(); i++) {
-                    body.append("\n  - ").append(flow(list.items().get(i), key + "." + i, notes));
+                case YamlNode.Sequence list
+                when !list.items().isEmpty() -> {
+                    for (int i = 0; i < list.items().size(); i++) {
+                        body.append("\n  - ").append(flow(list.items().get(i), key + "." + i, notes));
+                    }
                 }
-            } else {
-                body.append(' ').append(flow(entry.value(), key, notes));
+                case YamlNode.Mapping _, YamlNode.Sequence _, YamlNode.Scalar _ ->
+                    body.append(' ').append(flow(entry.value(), key, notes));
             }
             body.append('\n');
         }
@@ -220,21 +222,25 @@ final class InputFiles implements FileForm.Source {
             notes.add(path + ": " + replacement.note());
             return replacement.yaml();
         }
-        if (node instanceof YamlNode.Mapping mapping) {
-            StringJoiner entries = new StringJoiner(", ", "{", "}");
-            mapping.entries().forEach(entry -> entries.add(flow(entry, path, notes)));
-            return entries.toString();
-        }
-        if (node instanceof YamlNode.Sequence list) {
-            StringJoiner items = new StringJoiner(", ", "[", "]");
-            for (int i = 0; i < list.items().size(); i++) {
-                items.add(flow(list.items().get(i), path + "." + i, notes));
+        return switch (node) {
+            case YamlNode.Mapping mapping -> {
+                StringJoiner entries = new StringJoiner(", ", "{", "}");
+                mapping.entries().forEach(entry -> entries.add(flow(entry, path, notes)));
+                yield entries.toString();
             }
-            return items.toString();
-        }
-        // Quotes change the meaning of an empty value, of null and of numbers, so they are neither added nor removed.
-        YamlNode.Scalar scalar = (YamlNode.Scalar) node;
-        boolean isPlain = scalar.plain() && scalar.text().matches("~?|[-+]?[\\w.][\\w./+%-]*");
-        return isPlain ? scalar.text() : Flow.quoted(scalar.text());
+            case YamlNode.Sequence list -> {
+                StringJoiner items = new StringJoiner(", ", "[", "]");
+                for (int i = 0; i < list.items().size(); i++) {
+                    items.add(flow(list.items().get(i), path + "." + i, notes));
+                }
+                yield items.toString();
+            }
+            case YamlNode.Scalar scalar -> {
+                // Quotes change the meaning of an empty value, of null and of numbers,
+                // so they are neither added nor removed.
+                boolean isPlain = scalar.plain() && scalar.text().matches("~?|[-+]?[\\w.][\\w./+%-]*");
+                yield isPlain ? scalar.text() : Flow.quoted(scalar.text());
+            }
+        };
     }
 }

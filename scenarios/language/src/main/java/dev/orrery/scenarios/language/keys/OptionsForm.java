@@ -173,33 +173,28 @@ record OptionsForm(String of, Function<Scope, Optional<List<Option<?>>>> known) 
 
     private static Map<String, Object> schema(Option.Form form) {
         Definitions none = new Definitions();
-        if (form instanceof Option.Form.Duration) {
-            return Scalars.DURATION.schema(none);
-        }
-        if (form instanceof Option.Form.Range range) {
-            return (range.fromZero() ? Scalars.RANGE_FROM_0 : Scalars.RANGE).schema(none);
-        }
-        if (form instanceof Option.Form.Count count) {
-            Map<String, Object> number =
-                    Scalars.number(count.min(), count.max()).schema(none);
-            return count.isPercentage()
-                    ? JsonText.object("anyOf", List.of(number, Scalars.pattern("^[0-9]+%$")))
-                    : number;
-        }
-        if (form instanceof Option.Form.Choice choice) {
-            return JsonText.object("enum", choice.words());
-        }
-        if (form instanceof Option.Form.Text) {
-            return JsonText.object("type", "string", "minLength", 1);
-        }
-
-        if (form instanceof Option.Form.Several several) {
-            Map<String, Object> one = schema(several.of());
-            return JsonText.object(
-                    "anyOf",
-                    List.of(one, JsonText.object("type", "array", "minItems", 1, "uniqueItems", true, "items", one)));
-        }
-        return Scalars.FLAG.schema(none);
+        return switch (form) {
+            case Option.Form.Duration _ -> Scalars.DURATION.schema(none);
+            case Option.Form.Range range -> (range.fromZero() ? Scalars.RANGE_FROM_0 : Scalars.RANGE).schema(none);
+            case Option.Form.Count count -> {
+                Map<String, Object> number =
+                        Scalars.number(count.min(), count.max()).schema(none);
+                yield count.isPercentage()
+                        ? JsonText.object("anyOf", List.of(number, Scalars.pattern("^[0-9]+%$")))
+                        : number;
+            }
+            case Option.Form.Choice choice -> JsonText.object("enum", choice.words());
+            case Option.Form.Text _ -> JsonText.object("type", "string", "minLength", 1);
+            case Option.Form.Several several -> {
+                Map<String, Object> one = schema(several.of());
+                yield JsonText.object(
+                        "anyOf",
+                        List.of(
+                                one,
+                                JsonText.object("type", "array", "minItems", 1, "uniqueItems", true, "items", one)));
+            }
+            case Option.Form.Flag _ -> Scalars.FLAG.schema(none);
+        };
     }
 
     /** The value of an option: a string or a list. A list is joined with commas, or with line breaks for an option of lines. */

@@ -165,36 +165,38 @@ final class ProfileMerge {
 
     /** Returns a part with other names of its zones, which stand only in lists; null for the distance of a zone without a name. */
     private static @Nullable YamlNode renamed(YamlNode node, List<String> zones, Map<String, String> names) {
-        if (node instanceof Mapping mapping) {
-            List<Entry> entries = new ArrayList<>();
-            for (Entry entry : mapping.entries()) {
-                YamlNode value = Objects.requireNonNull(renamed(entry.value(), zones, names));
-                if (entry.key().text().equals(BETWEEN)
-                        && ((Sequence) value).items().size() < 2) {
-                    return null;
+        return switch (node) {
+            case Mapping mapping -> {
+                List<Entry> entries = new ArrayList<>();
+                for (Entry entry : mapping.entries()) {
+                    YamlNode value = Objects.requireNonNull(renamed(entry.value(), zones, names));
+                    if (entry.key().text().equals(BETWEEN)
+                            && ((Sequence) value).items().size() < 2) {
+                        yield null;
+                    }
+                    // A single zone has no distances.
+                    if (!(value instanceof Sequence left && left.items().isEmpty())) {
+                        entries.add(new Entry(entry.key(), value));
+                    }
                 }
-                // A single zone has no distances.
-                if (!(value instanceof Sequence left && left.items().isEmpty())) {
-                    entries.add(new Entry(entry.key(), value));
+                yield mapping.mappingHere(entries);
+            }
+            case Sequence list -> {
+                List<YamlNode> items = new ArrayList<>();
+                for (YamlNode item : list.items()) {
+                    YamlNode other = item instanceof Scalar zone && zones.contains(zone.text())
+                            ? Optional.ofNullable(names.get(zone.text()))
+                                    .map(item::scalarHere)
+                                    .orElse(null)
+                            : renamed(item, zones, names);
+                    if (other != null) {
+                        items.add(other);
+                    }
                 }
+                yield list.listHere(items);
             }
-            return mapping.mappingHere(entries);
-        }
-        if (!(node instanceof Sequence list)) {
-            return node;
-        }
-        List<YamlNode> items = new ArrayList<>();
-        for (YamlNode item : list.items()) {
-            YamlNode other = item instanceof Scalar zone && zones.contains(zone.text())
-                    ? Optional.ofNullable(names.get(zone.text()))
-                            .map(item::scalarHere)
-                            .orElse(null)
-                    : renamed(item, zones, names);
-            if (other != null) {
-                items.add(other);
-            }
-        }
-        return list.listHere(items);
+            case Scalar _ -> node;
+        };
     }
 
     /** Returns a part without the options that the scenario's system does not have, and reports them in a note. */
@@ -292,18 +294,20 @@ final class ProfileMerge {
 
     /** Returns a node at another place. */
     private static YamlNode at(YamlNode place, YamlNode node) {
-        if (node instanceof Scalar scalar) {
-            return new Scalar(scalar.text(), scalar.plain(), place.line(), place.column(), place.length());
-        }
-        if (node instanceof Sequence list) {
-            List<YamlNode> items =
-                    list.items().stream().map(item -> at(place, item)).toList();
-            return place.listHere(items);
-        }
-        List<Entry> entries = ((Mapping) node)
-                .entries().stream()
+        return switch (node) {
+            case Scalar scalar ->
+                new Scalar(scalar.text(), scalar.plain(), place.line(), place.column(), place.length());
+            case Sequence list -> {
+                List<YamlNode> items =
+                        list.items().stream().map(item -> at(place, item)).toList();
+                yield place.listHere(items);
+            }
+            case Mapping mapping -> {
+                List<Entry> entries = mapping.entries().stream()
                         .map(entry -> new Entry((Scalar) at(place, entry.key()), at(place, entry.value())))
                         .toList();
-        return place.mappingHere(entries);
+                yield place.mappingHere(entries);
+            }
+        };
     }
 }

@@ -564,10 +564,11 @@ public final class ScenarioKeys {
         // A profile's key and value both have the position of the profile's name.
         boolean isImplied = values.keyAt(WARM_UP).column() == values.at(WARM_UP).column();
         for (int i = 0; i < faults.size(); i++) {
-            Timing timing = faults.get(i).timing();
-            long start = timing instanceof Timing.At at
-                    ? at.time()
-                    : timing instanceof Timing.Every every ? every.first() : warmUp;
+            long start = switch (faults.get(i).timing()) {
+                case Timing.At at -> at.time();
+                case Timing.Every every -> every.first();
+                case Timing.When _ -> warmUp;
+            };
             DurationRange length = faults.get(i).length();
             boolean isInitialCondition =
                     start == 0 && faults.get(i).fault().lasts() && (length == null || length.min() > warmUp);

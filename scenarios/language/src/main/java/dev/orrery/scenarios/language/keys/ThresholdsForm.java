@@ -142,15 +142,16 @@ final class ThresholdsForm implements Form<List<Threshold>> {
     private static void addThreshold(
             List<Threshold> thresholds, String name, MetricKind measure, YamlNode value, Scope scope) {
         Restricted restricted;
-        if (value instanceof YamlNode.Mapping) {
-            restricted = RESTRICTED.read(value, scope);
-        } else if (value instanceof YamlNode.Scalar bound && !bound.text().isEmpty()) {
-            restricted = new Restricted(bound.text(), Part.WHOLE);
-        } else {
-            scope.wrongKind(
-                    value,
-                    "a comparison and a limit, such as \"" + measure.unit().example() + "\"");
-            return;
+        switch (value) {
+            case YamlNode.Mapping _ -> restricted = RESTRICTED.read(value, scope);
+            case YamlNode.Scalar bound
+            when !bound.text().isEmpty() -> restricted = new Restricted(bound.text(), Part.WHOLE);
+            case YamlNode.Scalar _, YamlNode.Sequence _ -> {
+                scope.wrongKind(
+                        value,
+                        "a comparison and a limit, such as \"" + measure.unit().example() + "\"");
+                return;
+            }
         }
         if (restricted != null) {
             try {

@@ -79,10 +79,10 @@ final class Verdicts {
     List<CheckVerdict> ofScenario(Course.OfWorkload course) {
         List<CheckVerdict> checks = ofException();
         for (Check check : played.scenario().checks()) {
-            if (check instanceof Check.OnNodes onNodes) {
-                checks.add(of(onNodes, course));
-            } else if (check instanceof Check.OnHistory onHistory) {
-                checks.add(of(check.name(), onHistory.make().get()));
+            switch (check) {
+                case Check.OnNodes onNodes -> checks.add(of(onNodes, course));
+                case Check.OnHistory onHistory ->
+                    checks.add(of(check.name(), onHistory.make().get()));
             }
         }
         return checks;

@@ -162,12 +162,12 @@ public final class FieldState implements BiConsumer<Process, StatePanel> {
     }
 
     private static @Nullable Object unwrap(@Nullable Object value) {
-        if (value instanceof Optional<?> optional) {
-            return optional.orElse(null);
-        } else if (value instanceof AtomicReference<?> reference) {
-            return reference.get();
-        }
-        return value instanceof AtomicBoolean flag ? Boolean.valueOf(flag.get()) : value;
+        return switch (value) {
+            case Optional<?> optional -> optional.orElse(null);
+            case AtomicReference<?> reference -> reference.get();
+            case AtomicBoolean flag -> Boolean.valueOf(flag.get());
+            case null, default -> value;
+        };
     }
 
     private static boolean isOpaque(Object value, Project project) {

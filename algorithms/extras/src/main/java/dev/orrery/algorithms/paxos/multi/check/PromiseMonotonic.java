@@ -4,6 +4,7 @@ import dev.orrery.algorithms.paxos.Ballot;
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement;
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement.AcceptedProposal;
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement.Promised;
+import dev.orrery.algorithms.paxos.multi.Journal.Announcement.Requested;
 import dev.orrery.algorithms.paxos.multi.MultiPaxosState;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.node.NodeId;
@@ -66,14 +67,18 @@ public final class PromiseMonotonic extends AnnouncementInvariant {
     String check(NodeId node, MultiPaxosState server, Announcement announcement) {
         Ballot ballot;
         String what;
-        if (announcement instanceof Promised promise) {
-            ballot = promise.ballot();
-            what = " promises ";
-        } else if (announcement instanceof AcceptedProposal vote) {
-            ballot = vote.proposal().ballot();
-            what = " accepts at instance " + vote.instance() + " under ";
-        } else {
-            return null;
+        switch (announcement) {
+            case Promised promise -> {
+                ballot = promise.ballot();
+                what = " promises ";
+            }
+            case AcceptedProposal vote -> {
+                ballot = vote.proposal().ballot();
+                what = " accepts at instance " + vote.instance() + " under ";
+            }
+            case Requested _ -> {
+                return null;
+            }
         }
         Ballot before = announced.put(node, ballot);
         changes += ballot.equals(before) ? 0 : 1;

@@ -2,6 +2,7 @@ package dev.orrery.algorithms.paxos.multi.check;
 
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement;
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement.AcceptedProposal;
+import dev.orrery.algorithms.paxos.multi.Journal.Announcement.Promised;
 import dev.orrery.algorithms.paxos.multi.Journal.Announcement.Requested;
 import dev.orrery.algorithms.paxos.multi.MultiPaxosMessage.NoOp;
 import dev.orrery.algorithms.paxos.multi.MultiPaxosState;
@@ -25,13 +26,15 @@ public final class Validity extends AnnouncementInvariant {
     @Nullable
     String check(NodeId node, MultiPaxosState server, Announcement announcement) {
         hasVotes |= announcement instanceof AcceptedProposal;
-        if (announcement instanceof Requested request) {
-            requested.add(request.value());
-        } else if (announcement instanceof AcceptedProposal vote
-                && vote.proposal().value() != NoOp.NO_OP
-                && !requested.contains(vote.proposal().value())) {
-            return node + " has accepted " + vote.proposal().value() + " at instance " + vote.instance()
-                    + ", which no client requested";
+        switch (announcement) {
+            case Requested request -> requested.add(request.value());
+            case AcceptedProposal vote
+            when vote.proposal().value() != NoOp.NO_OP
+                    && !requested.contains(vote.proposal().value()) -> {
+                return node + " has accepted " + vote.proposal().value() + " at instance " + vote.instance()
+                        + ", which no client requested";
+            }
+            case AcceptedProposal _, Promised _ -> {}
         }
         return null;
     }
