@@ -35,6 +35,7 @@
     <module>sim-core/native</module>
     <module>sim-core/maelstrom</module>
     <module>algorithms/real</module>
+    <module>scenarios/hosts/services</module>
     <module>scenarios/hosts/junit</module>
     <module>scenarios/hosts/programs</module>
     <module>scenarios/extras/bench</module>
@@ -213,6 +214,11 @@
       <dependency>
         <groupId>dev.orrery</groupId>
         <artifactId>balance</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.orrery</groupId>
+        <artifactId>services</artifactId>
         <version>${project.version}</version>
       </dependency>
 

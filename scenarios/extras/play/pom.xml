@@ -27,11 +27,15 @@
       <groupId>dev.orrery</groupId>
       <artifactId>scenarios</artifactId>
       <version>${project.version}</version>
-      <!-- A browser cannot run real servers. -->
+      <!-- A browser cannot run real servers or services. -->
       <exclusions>
         <exclusion>
           <groupId>dev.orrery</groupId>
           <artifactId>real</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>dev.orrery</groupId>
+          <artifactId>services</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -143,6 +147,10 @@
             <exclusion>
               <groupId>dev.orrery</groupId>
               <artifactId>real</artifactId>
+            </exclusion>
+            <exclusion>
+              <groupId>dev.orrery</groupId>
+              <artifactId>services</artifactId>
             </exclusion>
           </exclusions>
         </dependency>

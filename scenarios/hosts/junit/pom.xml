@@ -33,6 +33,11 @@
       <groupId>dev.orrery</groupId>
       <artifactId>algorithms-extras</artifactId>
     </dependency>
+    <!-- Lets a scenario have services. -->
+    <dependency>
+      <groupId>dev.orrery</groupId>
+      <artifactId>services</artifactId>
+    </dependency>
     <!-- Surefire adds the engine of the same version. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

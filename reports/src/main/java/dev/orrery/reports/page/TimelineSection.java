@@ -38,7 +38,7 @@ final class TimelineSection {
 
     /** Draws the time right before the first violation in detail. */
     static void detail(Markup page, RunResult result) {
-        if (result.system().nodes().isEmpty() || result.hasServices()) {
+        if (result.system().nodes().isEmpty() || result.system().isTestedByCommands()) {
             return;
         }
         long span = result.extent().virtualNanos() / DETAIL_DIVISOR;

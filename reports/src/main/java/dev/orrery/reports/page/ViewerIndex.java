@@ -107,9 +107,9 @@ final class ViewerIndex {
     private static List<Map<String, @Nullable Object>> violations(SavedRun run, PackedTrace trace) {
         List<Map<String, @Nullable Object>> violations = new ArrayList<>();
         List<Object> seen = new ArrayList<>();
-        // Services are checked after the run, so the trace has their violations at its end.
+        // A test's commands are judged after the run, so the trace has their violations at its end.
         for (PackedTrace.Violation violation :
-                run.result().hasServices() ? List.<PackedTrace.Violation>of() : trace.violations()) {
+                run.result().system().isTestedByCommands() ? List.<PackedTrace.Violation>of() : trace.violations()) {
             if (JsonReader.read("{" + violation.what() + "}") instanceof Map<?, ?> what) {
                 seen.add(String.valueOf(what.get("prop")));
                 violations.add(violation(

@@ -122,7 +122,7 @@ public final class RunWording {
 
     /** Returns a suffix that says which requests were measured; empty if all were. */
     public static String measuredPeriod(RunResult result) {
-        return result.hasServices()
+        return result.system().isTestedByCommands()
                 ? " during the test's run"
                 : result.requests().from() > 0 ? " after the warm-up" : "";
     }

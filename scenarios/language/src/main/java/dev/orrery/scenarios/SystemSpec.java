@@ -31,6 +31,9 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
     /** The maximum number of initial servers. */
     public static final int MAX_NODES = 10_000;
 
+    /** The name of the node on which a test runs. */
+    public static final String TEST_NODE = "test";
+
     /** Keeps a copy of the list. */
     public SystemSpec {
         nodes = List.copyOf(nodes);
@@ -191,7 +194,7 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
     public String describeNodes() {
         return hooks().hasResource()
                 ? Counted.of(serverCount(), "server") + " and the resource"
-                : Counted.of(nodes.size(), "node") + (hasServices() ? " and the test" : "");
+                : Counted.of(nodes.size(), "node") + (hasBuiltInClients() ? "" : " and the test");
     }
 
     /** Returns whether the servers are native programs, scripts or WebAssembly, whose runs are slow and have no Java source lines. */
@@ -201,7 +204,7 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
 
     /** Returns whether the servers are unmodified Linux programs. */
     public boolean isNative() {
-        return provider instanceof NativeSystem || hasServices();
+        return hooks().runsPrograms();
     }
 
     /** Returns whether the servers support the fault {@code errors}. */
@@ -209,8 +212,8 @@ public record SystemSpec(SystemProvider provider, List<Node> nodes, Options opti
         return provider().events().stream().anyMatch(event -> event.name().equals(ProcessFault.Errors.EVENT));
     }
 
-    /** Returns whether the scenario has services and a test instead of a system and a workload. */
-    public boolean hasServices() {
-        return provider instanceof ServiceSystem;
+    /** Returns whether the workload sends the requests. Otherwise the system's own test does. */
+    public boolean hasBuiltInClients() {
+        return hooks().hasBuiltInClients();
     }
 }

@@ -54,6 +54,11 @@ public interface ClusterHooks {
         return List.of();
     }
 
+    /** Returns whether all servers that elect a leader elect the same leader. By default, at most one electorate may have several servers. */
+    default boolean isOneGroup() {
+        return electorates().stream().filter(group -> group.size() > 1).count() <= 1;
+    }
+
     /** Returns whether the system still depends on a server whose removal it has accepted, for example because its keys are still moving. */
     default boolean dependsOn(NodeId server) {
         return electorates().stream().anyMatch(group -> group.contains(server));

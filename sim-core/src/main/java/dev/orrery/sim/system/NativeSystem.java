@@ -24,6 +24,11 @@ public interface NativeSystem extends SystemProvider, SystemHooks {
     /** Returns this system for the nodes of a scenario, in order. Use the result to validate options and to create clusters. */
     SystemProvider on(List<Node> nodes);
 
+    @Override
+    default boolean runsPrograms() {
+        return true;
+    }
+
     /** Returns what is wrong with the path of an initial file, or null. */
     static @Nullable String problemWithFile(String path) {
         return path.matches("[^/\\x00]{1,255}(/[^/\\x00]{1,255}){0,20}") && !("/" + path + "/").matches(".*/\\.\\.?/.*")

@@ -4,6 +4,7 @@ import dev.orrery.sim.node.NodeId;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -222,5 +223,43 @@ public interface SystemHooks {
     /** Returns whether these options select a user's classes, on which results then depend. By default, they do not. */
     default boolean usesPlugins(Options options) {
         return false;
+    }
+
+    /**
+     * Returns whether the scenario's workload drives the system, as it does by default. Otherwise the system brings a test that sends the
+     * requests and decides when they end, so there is no load to vary, to shrink or to continue after the duration.
+     */
+    default boolean hasBuiltInClients() {
+        return true;
+    }
+
+    /** Returns whether the servers are unmodified Linux programs. By default, they are not. */
+    default boolean runsPrograms() {
+        return false;
+    }
+
+    /** Returns whether each run takes seconds, so that a search must get by with few runs. By default, runs are fast. */
+    default boolean hasSlowRuns() {
+        return false;
+    }
+
+    /** Returns whether a fault of one server is also a fair test of any other server, as it is by default. */
+    default boolean hasInterchangeableServers() {
+        return true;
+    }
+
+    /** Returns whether a correct system also passes if shrinking makes a fault earlier or more severe, as it does by default. */
+    default boolean allowsHarsherFaults() {
+        return true;
+    }
+
+    /** Returns the directory whose files the programs read during a run, and which may have changed since. By default there is none. */
+    default Optional<String> projectDirectory() {
+        return Optional.empty();
+    }
+
+    /** Returns the checksums of the files that the programs can read, by their paths relative to the {@link #projectDirectory}. */
+    default Map<String, String> projectChecksums() {
+        return Collections.emptyMap();
     }
 }

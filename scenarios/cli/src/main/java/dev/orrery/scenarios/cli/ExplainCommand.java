@@ -199,7 +199,14 @@ final class ExplainCommand extends Subcommand {
             if (explanation.isEmpty()) {
                 return reportPassed(argument.subject().scenario().name() + " with seed "
                         + argument.seed().brief() + " has neither a failure nor an outage"
-                        + (argument.subject().scenario().system().hasServices() ? " with the current files" : ""));
+                        + (argument.subject()
+                                        .scenario()
+                                        .system()
+                                        .hooks()
+                                        .projectDirectory()
+                                        .isPresent()
+                                ? " with the current files"
+                                : ""));
             }
             if (argument.folder() != null) {
                 OutputFile.write(

@@ -247,7 +247,7 @@ final class SweepCommand extends Subcommand {
                 (int) Math.max(1, Math.min(jobs.count(), state.plan().range().count() - before));
         Pace pace = new Pace(part.done() - before, System.nanoTime() - startedAt, threads);
         boolean isAlone = !ScenarioSource.areSeveral(scenarios);
-        boolean acceptsHunt = !argument.subject().scenario().system().hasServices();
+        boolean acceptsHunt = argument.subject().scenario().system().hasBuiltInClients();
         // The terminal shows the messages as the programs wrote them. Files and JSON hide private values.
         if (!json) {
             new SweepOutput(output).end(new Summary(part), pace, coverage, acceptsHunt);

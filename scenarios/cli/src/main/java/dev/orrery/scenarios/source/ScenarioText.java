@@ -4,7 +4,6 @@ import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StudySpec;
 import dev.orrery.scenarios.corpus.TestNote;
 import dev.orrery.scenarios.folder.RunFolder;
@@ -109,11 +108,11 @@ public final class ScenarioText {
 
     private static byte[] restored(Path file, String stored, String version) {
         String text = stored;
-        Optional<ServiceSystem> services = Optional.ofNullable(
+        Optional<String> directory = Optional.ofNullable(
                         ScenarioReader.read(file.toString(), stored).scenario())
-                .flatMap(ServiceSystem::of);
-        if (services.isPresent()) {
-            Path recorded = Path.of(services.get().directory());
+                .flatMap(scenario -> scenario.system().hooks().projectDirectory());
+        if (directory.isPresent()) {
+            Path recorded = Path.of(directory.get());
             Path project = project(file, recorded);
             Invocation.report("using the project in " + project
                     + (project.equals(recorded)

@@ -2,7 +2,7 @@ package dev.orrery.programs;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
-import dev.orrery.scenarios.ServiceCluster;
+import dev.orrery.services.SqlScript;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.supervisor.NativeProgram;
 import dev.orrery.supervisor.RealServers;
@@ -49,7 +49,7 @@ public final class PostgresNode extends Node {
                         + "' is neither on the class path nor a file: put it in src/test/resources");
             }
             try (InputStream in = resource == null ? Files.newInputStream(Path.of(script)) : resource) {
-                return ServiceCluster.readSql(in);
+                return SqlScript.read(in);
             }
         } catch (IOException unreadable) {
             throw new UncheckedIOException(

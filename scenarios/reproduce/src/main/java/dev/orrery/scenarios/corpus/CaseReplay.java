@@ -143,7 +143,7 @@ public record CaseReplay(
                     .forEach(check -> reasons.add(check.brief()));
         }
         if (run.result().operations().all() == 0
-                && !run.result().hasServices()
+                && saved.scenario().system().hasBuiltInClients()
                 && saved.scenario().workload().hooks().hasClients()) {
             reasons.add("no client started an operation");
         }

@@ -2,7 +2,6 @@ package dev.orrery.scenarios.corpus;
 
 import dev.orrery.reports.document.Codec;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.Problem;
 import dev.orrery.scenarios.language.ProjectDirectory;
@@ -110,20 +109,23 @@ public record SavedCase(
     /** Returns the text for a case that is kept with a project. Its path to the project is relative, so that it works in every checkout. */
     public static String text(ShrinkResult shrunk, Path file) {
         Path directory = file.toAbsolutePath().normalize().resolveSibling("");
-        return ServiceSystem.of(shrunk.subject().scenario())
-                .map(system -> directory
-                        .relativize(Path.of(system.directory()).toAbsolutePath())
-                        .toString())
+        return shrunk.subject()
+                .scenario()
+                .system()
+                .hooks()
+                .projectDirectory()
+                .map(project ->
+                        directory.relativize(Path.of(project).toAbsolutePath()).toString())
                 .map(path -> ProjectDirectory.set(text(shrunk), Flow.text(path.isEmpty() ? "." : path)))
                 .orElseGet(() -> text(shrunk));
     }
 
-    /** Returns a checksum of the directory in which services run, because a case that is shared should not reveal the path. */
+    /** Returns a checksum of the project directory, because a case that is shared should not reveal the path. */
     private static Optional<String> pathChecksum(Scenario scenario) {
-        return ServiceSystem.of(scenario).map(system -> Codec.hexadecimal(Mix.hash(system.directory())));
+        return scenario.system().hooks().projectDirectory().map(project -> Codec.hexadecimal(Mix.hash(project)));
     }
 
-    /** Returns whether the services run in another directory than when the case was saved. */
+    /** Returns whether the programs run in another directory than when the case was saved. */
     boolean isMoved() {
         String saved = COMMENT + PATH_CHECKSUM + ": ";
         return subject != null
@@ -187,7 +189,9 @@ public record SavedCase(
                         ? null
                         : Subject.of(
                                 scenario,
-                                scenario.system().hasServices() ? Objects.requireNonNull(reading.resolved()) : text),
+                                scenario.system().hooks().projectDirectory().isPresent()
+                                        ? Objects.requireNonNull(reading.resolved())
+                                        : text),
                 scenario == null ? TestNote.adviceIn(text, reading.errors()).orElse(problem(reading.errors())) : "",
                 scenario == null ? new Seed(0) : scenario.seed().orElse(new Seed(0)),
                 new Signature(Migration.check(check), signature),

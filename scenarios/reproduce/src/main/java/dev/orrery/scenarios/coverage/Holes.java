@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.coverage;
 
 import dev.orrery.reports.document.JsonText;
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.language.keys.FaultKeys;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.FaultFamily;
+import dev.orrery.scenarios.result.RunResult.SystemFacts;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
@@ -105,7 +105,7 @@ public final class Holes {
     }
 
     private boolean hasClients() {
-        return !coverage.table(Aspect.SYSTEMS).containsKey(ServiceSystem.NAME);
+        return !coverage.table(Aspect.SYSTEMS).containsKey(SystemFacts.TESTED_BY_COMMANDS);
     }
 
     /** Returns the kinds of faults in the order of the reference. */

@@ -21,8 +21,8 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
     /** The maximum number of faults for which all pairs are tried. */
     static final int MAX_FOR_PAIRS = 16;
 
-    /** The same for services, whose runs take seconds. */
-    private static final int MAX_FOR_PAIRS_OF_SERVICES = 4;
+    /** The same for runs that take seconds. */
+    private static final int MAX_FOR_PAIRS_OF_SLOW_RUNS = 4;
 
     /** Keeps copies of the lists. */
     public Ablation {
@@ -76,7 +76,7 @@ public record Ablation(List<Single> faults, List<Pair> pairs, boolean pairsTried
         }
         List<Pair> pairs = new ArrayList<>();
         boolean tryPairs = withPairs
-                && all.size() <= (executed.system().hasServices() ? MAX_FOR_PAIRS_OF_SERVICES : MAX_FOR_PAIRS);
+                && all.size() <= (executed.system().hooks().hasSlowRuns() ? MAX_FOR_PAIRS_OF_SLOW_RUNS : MAX_FOR_PAIRS);
         for (int one = 0; one < all.size() && tryPairs; one++) {
             for (int other = one + 1; other < all.size(); other++) {
                 boolean bothOptional =

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.replay;
 
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.explain.KeyStepsText;
 import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.folder.KeyStepsFile;
@@ -100,8 +99,8 @@ public final class TracedRun {
     }
 
     private FinishedRun ifItFails(Supplier<FinishedRun> untraced) throws FolderException, NotDeterministicException {
-        if (subject.scenario().system().provider() instanceof ServiceSystem) {
-            // Services cost far more than their trace, so their first execution is traced.
+        if (subject.scenario().system().hooks().hasSlowRuns()) {
+            // Such a run costs far more than its trace, so its first execution is traced.
             return traced(TracedRun::hasFailed);
         }
         FinishedRun first = untraced.get();

@@ -30,8 +30,8 @@ public final class Neighbours {
     private static final long MICROSECOND = 1_000;
     private static final long MAX_TIMEOUT_NANOS = 1_000_000_000;
 
-    /** The delays of all faults for services, whose timing changes by seconds, and which get too few neighbours to leave that to chance. */
-    private static final long[] SERVICE_DELAY_NANOS = {500_000_000, 2_000_000_000, 4_000_000_000L, 8_000_000_000L};
+    /** The delays of all faults for slow runs, whose timing changes by seconds, and which get too few neighbours to leave that to chance. */
+    private static final long[] SLOW_RUN_DELAY_NANOS = {500_000_000, 2_000_000_000, 4_000_000_000L, 8_000_000_000L};
 
     private final Scenario base;
     private final RandomStream random;
@@ -60,8 +60,8 @@ public final class Neighbours {
             return longer;
         }
         Neighbours neighbours = new Neighbours(longer, random);
-        if (scenario.system().hasServices() && number <= SERVICE_DELAY_NANOS.length) {
-            return neighbours.withMovedFaults(0, SERVICE_DELAY_NANOS[number - 1]);
+        if (scenario.system().hooks().hasSlowRuns() && number <= SLOW_RUN_DELAY_NANOS.length) {
+            return neighbours.withMovedFaults(0, SLOW_RUN_DELAY_NANOS[number - 1]);
         }
         Scenario changed = neighbours.change();
         return number % 2 == 0 ? changed : changed.withSeed(new Seed(random.next()));
@@ -106,7 +106,7 @@ public final class Neighbours {
                 changes.add(() -> withAllOperations(withMovedFaults(from, near(from) - from)));
                 changes.add(() -> withAllOperations(withMovedFaults(0, near(MIN_EXTENSION_NANOS))));
                 if (base.system().serverCount() > 1
-                        && !base.system().hasServices()
+                        && base.system().hooks().hasInterchangeableServers()
                         && faults.stream().noneMatch(planned -> planned.fault().isPermanent())) {
                     changes.add(this::withOtherTargets);
                 }

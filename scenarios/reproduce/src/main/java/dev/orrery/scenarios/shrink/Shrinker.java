@@ -40,8 +40,8 @@ public final class Shrinker {
     /** The reductions for a missed threshold. With other servers, options or load, even a fixed system could miss it. */
     private static final List<Reduction> FOR_THRESHOLDS = List.of(Reduction.DURATION, Reduction.FAULTS);
 
-    /** The reductions for services, which run once because each run takes seconds. The test decides how long it needs. */
-    private static final List<Reduction> FOR_SERVICES =
+    /** The reductions for a system with its own test, which run once because each run takes seconds. The test decides how long it needs. */
+    private static final List<Reduction> WITHOUT_CLIENTS =
             List.of(Reduction.FAULTS, Reduction.FAULT_DETAILS, Reduction.FAULTS);
 
     private static final int MAX_EVENTS = 1 << 20;
@@ -142,8 +142,8 @@ public final class Shrinker {
 
     private ShrinkResult shrink(FinishedRun first, Seed seed) {
         Scenario least = StartingPoint.of(first, origin, oracle, seed).orElse(origin.withSeed(seed));
-        if (origin.system().hasServices()) {
-            for (Reduction reduction : FOR_SERVICES) {
+        if (!origin.system().hasBuiltInClients()) {
+            for (Reduction reduction : WITHOUT_CLIENTS) {
                 least = apply(reduction, least);
             }
             return result(first, least, seed);

@@ -22,7 +22,7 @@ final class SimplerFaults {
     private SimplerFaults() {}
 
     static Scenario reduce(Scenario scenario, Oracle oracle) {
-        Scenario least = scenario.system().hasServices() ? scenario : allEarlier(scenario, oracle);
+        Scenario least = scenario.system().hooks().allowsHarsherFaults() ? allEarlier(scenario, oracle) : scenario;
         for (int fault = 0; fault < scenario.faults().faults().size(); fault++) {
             least = simplify(least, fault, oracle);
         }
@@ -59,9 +59,8 @@ final class SimplerFaults {
         };
         fewerNodes(current[0], accepts);
         fewerGroups(current[0], accepts);
-        if (scenario.system().hasServices()) {
-            // A simpler kill is more severe, and an earlier fault may hit the test's set-up, so even fixed services
-            // could fail.
+        if (!scenario.system().hooks().allowsHarsherFaults()) {
+            // A simpler kill is more severe.
             acceptFirst(shorter(current[0]), accepts);
         } else {
             acceptFirst(oracle.allowsPermanentFaults() ? simpler(current[0]) : List.of(), accepts);

@@ -5,7 +5,6 @@ import dev.orrery.reports.document.Keys;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.version.Version;
@@ -13,6 +12,7 @@ import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.system.Binary;
 import dev.orrery.sim.system.ClusterHooks;
+import dev.orrery.sim.system.SystemHooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -110,9 +110,10 @@ public record Fingerprint(String version, String sha256, Map<String, String> fil
     /** Returns the lists of checksums by their names in a run directory. */
     private static Map<String, Map<String, String>> lists(Scenario scenario) {
         Map<String, Map<String, String>> lists = new TreeMap<>();
-        if (scenario.system().provider() instanceof ServiceSystem system) {
+        SystemHooks system = scenario.system().hooks();
+        if (system.projectDirectory().isPresent()) {
             Map<String, String> mounts = new TreeMap<>();
-            system.checksums().forEach((path, checksum) -> mounts.put(ControlCharacters.escape(path), checksum));
+            system.projectChecksums().forEach((path, checksum) -> mounts.put(ControlCharacters.escape(path), checksum));
             lists.put(MOUNTS, mounts);
         }
         scenario.system().program().ifPresent(program -> lists.put(RunFolder.PROGRAM_HASH, hashOf(program)));

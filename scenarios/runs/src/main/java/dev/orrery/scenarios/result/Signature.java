@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.result;
 
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.RunResult.SystemFacts;
 import dev.orrery.scenarios.result.RunResult.Threshold;
@@ -86,7 +85,7 @@ public record Signature(String check, String shape) implements Comparable<Signat
         }
         return new Signature(
                 check.name(),
-                system.name().equals(ServiceSystem.NAME) && StandingCheck.named(check.name()) != null
+                system.name().equals(SystemFacts.TESTED_BY_COMMANDS) && StandingCheck.named(check.name()) != null
                         ? shapeOfOutput(check.message(), system.nodes())
                         : MessageShape.of(check.message(), names(system)));
     }

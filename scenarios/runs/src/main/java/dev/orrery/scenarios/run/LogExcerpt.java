@@ -25,7 +25,7 @@ public final class LogExcerpt {
 
     /** Returns whether a run's own programs are the reason why it did not pass, so that their output explains it. */
     public static boolean explains(RunResult result) {
-        boolean hasOverlapped = result.hasServices()
+        boolean hasOverlapped = result.system().isTestedByCommands()
                 && result.thresholds().stream()
                         .anyMatch(each ->
                                 each.verdict() == Verdict.FAIL && each.name().startsWith("several-"));
@@ -34,7 +34,8 @@ public final class LogExcerpt {
                         || result.checks().stream()
                                 .anyMatch(check -> check.verdict() != Verdict.PASS
                                         && (check.name().equals(StandingCheck.PROGRAMS_RUN.text())
-                                                || (result.hasServices() && check.verdict() == Verdict.FAIL))));
+                                                || (result.system().isTestedByCommands()
+                                                        && check.verdict() == Verdict.FAIL))));
     }
 
     /** Returns the formatted excerpt, which ends with the failure. The lines before an ellipsis are a selection. */

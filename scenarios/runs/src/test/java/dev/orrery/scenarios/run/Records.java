@@ -156,7 +156,7 @@ final class Records {
                         new Metrics(),
                         ClusterHooks.DEFAULTS,
                         (from, to) -> null),
-                new ProgramRecord(new ProgramOutput(), List.of(), null, List.of()),
+                new ProgramRecord(new ProgramOutput(), List.of(), null),
                 new Course.OfWorkload(Map.of(), List.of(), List.of(), List.of())));
     }
 

@@ -47,7 +47,7 @@ public final class CheckSummary {
 
     private static boolean isNotable(CheckVerdict check, Scenario scenario, RunResult result) {
         return check.verdict() == Verdict.INCONCLUSIVE
-                || result.hasServices()
+                || !scenario.system().hasBuiltInClients()
                 || scenario.listedChecks().contains(check.name())
                 || result.details().notGuaranteed().containsKey(check.name());
     }

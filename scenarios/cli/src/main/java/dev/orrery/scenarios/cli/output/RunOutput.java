@@ -60,9 +60,9 @@ public record RunOutput(CommandOutput output) {
                     .forEach(output::printParagraph);
         }
         // The notices of a program have its messages per operation, and its most common error.
-        // The notices of services have the paths that a failed program did not find.
+        // The notices of a project have the paths that a failed program did not find.
         boolean needsNotices = (!output.quiet() && system.program().isPresent())
-                || (result.hasServices()
+                || (system.hooks().projectDirectory().isPresent()
                         && (LogExcerpt.explains(result) || result.outcome().verdict() == Verdict.INCONCLUSIVE));
         if (output.verbose() || needsNotices) {
             result.notices().stream()

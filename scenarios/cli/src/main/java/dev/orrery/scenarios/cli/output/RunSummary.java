@@ -50,7 +50,8 @@ public final class RunSummary {
                         : (Profile.system(profiles.get(0)).isPresent() ? " like " : ", ") + String.join(", ", profiles))
                 + ", "
                 + scenario.system().describeNodes() + ", "
-                + (scenario.system().hasServices() || scenario.workload().load().isElastic()
+                + (!scenario.system().hasBuiltInClients()
+                                || scenario.workload().load().isElastic()
                         ? ""
                         : clients(scenario.workload().load())
                                 + pairedRate(scenario.workload().load()) + ", ")

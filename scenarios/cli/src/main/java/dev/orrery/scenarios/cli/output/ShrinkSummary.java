@@ -44,7 +44,7 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
                     + (isKept ? ", before and after shrinking" : ", which the case does not test"));
         }
         lines.addAll(
-                shrunk.run().result().hasServices()
+                hasOnlyFewerFaults()
                         ? ScenarioWriter.faults(shrunk.subject().scenario().faults())
                                 .indent(2)
                                 .lines()
@@ -57,15 +57,20 @@ public record ShrinkSummary(String scenario, ShrinkResult shrunk, Path file) {
         return lines;
     }
 
+    /** Returns whether the faults were all that could shrink, because the system's own test decides the rest. */
+    private boolean hasOnlyFewerFaults() {
+        return !shrunk.subject().scenario().system().hasBuiltInClients();
+    }
+
     private String reduction() {
         RunSize before = shrunk.before();
         RunSize after = shrunk.after();
         // With fewer faults, clients can complete more operations, and each operation is a decision.
-        if (after.decisions() >= before.decisions() && !shrunk.run().result().hasServices()) {
+        if (after.decisions() >= before.decisions() && !hasOnlyFewerFaults()) {
             return Format.count(before.faults(), "fault") + " in " + Durations.brief(before.durationNanos()) + " to "
                     + after.faults() + " in " + Durations.brief(after.durationNanos());
         }
-        return shrunk.run().result().hasServices()
+        return hasOnlyFewerFaults()
                 ? Format.count(shrunk.before().faults(), "fault") + " to "
                         + shrunk.after().faults()
                 : Format.count(shrunk.before().decisions(), "decision") + " to "

@@ -21,7 +21,7 @@ public record AssessmentPlan(Product product, Timing timing, List<FailureMode> m
      */
     public static AssessmentPlan of(
             ScenarioText file, Overrides overrides, ScenarioArgument argument, List<Source> files, boolean real) {
-        if (argument.subject().scenario().system().hasServices()) {
+        if (!argument.subject().scenario().system().hasBuiltInClients()) {
             throw new UsageException("assess measures built-in clients, which services do not have: use sweep");
         }
         Product product = Product.of(Profile.product(file.text(), overrides), specifiesCpu(file, overrides));

@@ -36,11 +36,14 @@ public final class Catalog {
     private final Map<String, StudyProvider> studies = new TreeMap<>();
     private final Map<String, Check> ownChecks = new TreeMap<>();
 
+    private final List<ScenarioKind> kinds = new ArrayList<>();
+
     private Catalog(Catalog other) {
         systems.putAll(other.systems);
         workloads.putAll(other.workloads);
         studies.putAll(other.studies);
         ownChecks.putAll(other.ownChecks);
+        kinds.addAll(other.kinds);
     }
 
     private Catalog() {
@@ -50,6 +53,7 @@ public final class Catalog {
             studies.put(study.name(), study);
             study.aliases().forEach(alias -> studies.put(alias, study));
         });
+        ServiceLoader.load(ScenarioKind.class).forEach(kinds::add);
         for (CheckProvider provider : ServiceLoader.load(CheckProvider.class)) {
             provider.checks().forEach(check -> ownChecks.put(check.name(), check));
         }
@@ -123,6 +127,11 @@ public final class Catalog {
         Catalog catalog = new Catalog(this);
         catalog.ownChecks.put(check.name(), check);
         return catalog;
+    }
+
+    /** Returns the kinds of scenarios besides the usual kind, which has a system and a workload. */
+    List<ScenarioKind> kinds() {
+        return kinds;
     }
 
     /** Returns the systems. */

@@ -11,36 +11,33 @@ import dev.orrery.sim.workload.WorkloadProvider;
 import java.util.Collection;
 
 /** Context that the values of some keys provide for others. */
-final class Facts {
+public final class Facts {
     /** The systems, workloads and checks that the scenario may name. */
     static final Fact<Catalog> CATALOG = new Fact<>("catalog");
 
     /** The system that runs on the servers. */
-    static final Fact<SystemProvider> SYSTEM = new Fact<>("system");
+    public static final Fact<SystemProvider> SYSTEM = new Fact<>("system");
 
     /** The values of the system's options. */
     static final Fact<Options> SYSTEM_OPTIONS = new Fact<>("options of the system");
 
     /** The names of the initial servers. */
-    static final Fact<Collection<String>> SERVERS = new Fact<>("servers");
+    public static final Fact<Collection<String>> SERVERS = new Fact<>("servers");
 
     /** The names of the servers added by the faults read so far. */
     static final Fact<Collection<String>> ADDED_SERVERS = new Fact<>("added servers");
 
     /** The names of the services that faults can target. */
-    static final Fact<Collection<String>> SERVICES = new Fact<>("services");
+    public static final Fact<Collection<String>> SERVICES = new Fact<>("services");
 
     /** The zones of the servers. */
-    static final Fact<Collection<String>> ZONES = new Fact<>("zones");
+    public static final Fact<Collection<String>> ZONES = new Fact<>("zones");
 
     /** The zones of the servers that faults add. */
     static final Fact<Collection<String>> ADDED_ZONES = new Fact<>("zones of added servers");
 
     /** The data files that the scenario may refer to. */
-    static final Fact<FileForm.Source> FILES = new Fact<>("data files");
-
-    /** The project directory of a scenario with services. */
-    static final Fact<String> DIRECTORY = new Fact<>("project directory");
+    public static final Fact<FileForm.Source> FILES = new Fact<>("data files");
 
     /** The zones of the clients. */
     static final Fact<Collection<String>> CLIENT_ZONES = new Fact<>("zones of clients");
@@ -52,13 +49,13 @@ final class Facts {
     static final Fact<StudyProvider> STUDY = new Fact<>("study");
 
     /** The number of clients. */
-    static final Fact<Integer> CLIENTS = new Fact<>("clients");
+    public static final Fact<Integer> CLIENTS = new Fact<>("clients");
 
     /** The seed that the scenario specifies. */
     static final Fact<Seed> SEED = new Fact<>("seed");
 
     /** The end of the run in virtual nanoseconds. */
-    static final Fact<Long> END = new Fact<>("end");
+    public static final Fact<Long> END = new Fact<>("end");
 
     /** The capacity of servers. */
     static final Fact<CpuConfig> CPU = new Fact<>("cpu");

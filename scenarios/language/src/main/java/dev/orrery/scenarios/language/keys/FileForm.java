@@ -27,11 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param reference the mapping with the key {@code file}
  * @param loader reads the file
  */
-record FileForm<T>(String expected, Form<T> inline, Shape<Values> reference, Loader<T> loader) implements Form<T> {
+public record FileForm<T>(String expected, Form<T> inline, Shape<Values> reference, Loader<T> loader)
+        implements Form<T> {
     private static final String FILE = "file";
 
     /** A name in a data file, or the path of a data file. */
-    static final Form<String> STRING = new TextForm<>(
+    public static final Form<String> STRING = new TextForm<>(
             "a string",
             ProblemCode.WRONG_KIND,
             text -> text,
@@ -48,7 +49,7 @@ record FileForm<T>(String expected, Form<T> inline, Shape<Values> reference, Loa
      * The access to data files. Loaders are called only through this interface. The browser build creates no implementation, so it does not
      * contain the file readers.
      */
-    interface Source {
+    public interface Source {
         /** Loads the value that a reference stands for, and records it for the stored scenario. */
         <T> T load(FileForm<T> form, YamlNode node, Values reference, Scope scope)
                 throws IOException, MeasurementException;

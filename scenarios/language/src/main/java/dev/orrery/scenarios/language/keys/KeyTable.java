@@ -18,10 +18,10 @@ final class KeyTable {
         return new ArrayList<>(shapes.values());
     }
 
-    /** Returns the mappings that only scenarios with services have. */
-    static List<Shape<?>> serviceShapes() {
+    /** Returns the mappings that only the other {@linkplain ScenarioKind kinds} of scenarios have. */
+    static List<Shape<?>> shapesOfKinds() {
         Map<String, Shape<?>> shapes = new LinkedHashMap<>();
-        collect(ServiceScenarioKeys.SHAPE, shapes);
+        Catalog.onClassPath().kinds().forEach(kind -> collect(kind.shape(), shapes));
         shapes().forEach(shared -> shapes.remove(shared.name()));
         return new ArrayList<>(shapes.values());
     }

@@ -7,11 +7,11 @@ import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.sim.time.Durations;
 
 /** Range checks of durations and points in time. */
-final class Limits {
+public final class Limits {
     private Limits() {}
 
     /** Reports a duration, positive or negative, that is longer than a maximum in nanoseconds. */
-    static void atMost(Values values, Scope scope, Key<?, Long> key, long most) {
+    public static void atMost(Values values, Scope scope, Key<?, Long> key, long most) {
         Long length = values.find(key);
         if (length != null && Math.abs(length) > most) {
             scope.problem(

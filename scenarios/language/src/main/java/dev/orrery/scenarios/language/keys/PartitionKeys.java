@@ -2,7 +2,6 @@ package dev.orrery.scenarios.language.keys;
 
 import static dev.orrery.scenarios.language.keys.FaultForm.parameter;
 
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.form.Choice;
 import dev.orrery.scenarios.language.form.Key;
@@ -18,6 +17,7 @@ import dev.orrery.sim.fault.PartitionSides;
 import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.Target;
 import dev.orrery.sim.network.Block;
+import dev.orrery.sim.system.SystemHooks;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -273,7 +273,7 @@ final class PartitionKeys {
     private static void checkSides(Values values, Scope scope) {
         int servers = scope.known(Facts.SERVERS).map(names -> names.size()).orElse(Integer.MAX_VALUE);
         boolean hasTest = scope.known(Facts.SYSTEM)
-                .filter(ServiceSystem.class::isInstance)
+                .filter(system -> !SystemHooks.of(system).hasBuiltInClients())
                 .isPresent();
         List<List<String>> groups = values.find(GROUPS);
         boolean grows = !scope.known(Facts.ADDED_SERVERS).orElse(List.of()).isEmpty();

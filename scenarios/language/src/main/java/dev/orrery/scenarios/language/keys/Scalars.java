@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The forms of scalar values: durations, counts, percentages, rates, sizes, seeds, names. */
-final class Scalars {
+public final class Scalars {
 
     /** A duration in any of the spellings that {@link Durations#parse} reads. */
     private static final String DURATION_PATTERN = "([0-9]+(\\.[0-9]+)?\\s*"
@@ -39,7 +39,7 @@ final class Scalars {
             pattern("^" + DURATION_PATTERN + "$"));
 
     /** A duration greater than 0. */
-    static final Form<Long> DURATION = new TextForm<>(
+    public static final Form<Long> DURATION = new TextForm<>(
             "a duration greater than 0, such as 250ms",
             ProblemCode.NOT_A_DURATION,
             Scalars::positiveDuration,
@@ -136,7 +136,7 @@ final class Scalars {
                             pattern("^[0-9]{1,6}\\s*%$"))));
 
     /** True or false. */
-    static final Form<Boolean> FLAG = new TextForm<>(
+    public static final Form<Boolean> FLAG = new TextForm<>(
             "true or false",
             ProblemCode.NOT_A_FLAG,
             Option.flag("", false, "")::parse,
@@ -144,7 +144,7 @@ final class Scalars {
             JsonText.object("type", "boolean"));
 
     /** A name: lower case, digits and hyphens. */
-    static final Form<String> NAME = new TextForm<>(
+    public static final Form<String> NAME = new TextForm<>(
             "a name of lower-case letters, digits and hyphens, such as n1",
             ProblemCode.NOT_A_NAME,
             Scalars::name,
@@ -153,7 +153,7 @@ final class Scalars {
             Scalars::nearestName);
 
     /** Any text. */
-    static final Form<String> TEXT = new TextForm<>(
+    public static final Form<String> TEXT = new TextForm<>(
             "a string",
             ProblemCode.WRONG_KIND,
             text -> text,
@@ -163,7 +163,7 @@ final class Scalars {
     private Scalars() {}
 
     /** Returns the form of a whole number in a range, both ends included. */
-    static Form<Integer> count(int least, int most) {
+    public static Form<Integer> count(int least, int most) {
         return new TextForm<>(
                 "an integer from " + least + " to " + most,
                 ProblemCode.NOT_A_NUMBER,

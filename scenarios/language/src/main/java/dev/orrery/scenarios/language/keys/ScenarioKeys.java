@@ -48,7 +48,7 @@ public final class ScenarioKeys {
     /** The value of {@code expect} for a run without a failure. */
     private static final String PASS = "pass";
 
-    static final Key<Scenario, String> NAME = Key.<Scenario, String>of(
+    public static final Key<Scenario, String> NAME = Key.<Scenario, String>of(
                     "name",
                     Scalars.NAME,
                     Scenario::name,
@@ -56,7 +56,7 @@ public final class ScenarioKeys {
             .required()
             .examples("raft-leader-isolated", "my-first-scenario");
 
-    static final Key<Scenario, String> DESCRIPTION = Key.<Scenario, String>of(
+    public static final Key<Scenario, String> DESCRIPTION = Key.<Scenario, String>of(
                     "description",
                     Scalars.TEXT,
                     Scenario::description,
@@ -87,7 +87,7 @@ public final class ScenarioKeys {
             .defaultDescription("none: times are useful only for comparisons")
             .examples("lan", "aws-three-zones", "{name: lan, disk: hdd}");
 
-    static final Key<Scenario, Seed> SEED = Key.<Scenario, Seed>of(
+    public static final Key<Scenario, Seed> SEED = Key.<Scenario, Seed>of(
                     "seed",
                     Scalars.SEED,
                     scenario -> scenario.seed().orElse(null),
@@ -129,7 +129,7 @@ public final class ScenarioKeys {
             .defaultValue("time")
             .examples("time", "{name: pct, window: 20ms}", "pct");
 
-    static final Key<Scenario, NetworkConfig> NETWORK = Key.<Scenario, NetworkConfig>of(
+    public static final Key<Scenario, NetworkConfig> NETWORK = Key.<Scenario, NetworkConfig>of(
                     "network",
                     WorldKeys.network(),
                     Scenario::network,
@@ -140,13 +140,13 @@ public final class ScenarioKeys {
             // Deliveries may name servers that faults add.
             .readLast();
 
-    static final Key<Scenario, ClockSpec> CLOCK = Key.<Scenario, ClockSpec>of(
+    public static final Key<Scenario, ClockSpec> CLOCK = Key.<Scenario, ClockSpec>of(
                     "clock", WorldKeys.clock(), Scenario::clock, "The initial clock skew and drift.")
             .defaultValue("{}")
             .allowEmpty()
             .examples("{drift: 200ppm}", "{skew: 20ms, drift: 50000ppm}");
 
-    static final Key<Scenario, DiskConfig> DISK = Key.<Scenario, DiskConfig>of(
+    public static final Key<Scenario, DiskConfig> DISK = Key.<Scenario, DiskConfig>of(
                     "disk", WorldKeys.disk(), Scenario::disk, "The latency and capacity of all disks.")
             .defaultValue("{}")
             .allowEmpty()
@@ -173,7 +173,7 @@ public final class ScenarioKeys {
             .readFirst()
             .provides(ScenarioKeys::provideChecks);
 
-    static final Key<Scenario, List<PlannedFault>> FAULTS = Key.<Scenario, List<PlannedFault>>of(
+    public static final Key<Scenario, List<PlannedFault>> FAULTS = Key.<Scenario, List<PlannedFault>>of(
                     "faults",
                     FaultKeys.LIST,
                     scenario -> scenario.faults().faults(),
@@ -184,7 +184,7 @@ public final class ScenarioKeys {
                     "[{partition: {target: {nodes: [n1]}}, at: 1s, for: 1s}]",
                     "[{pause: {target: {role: leader}}, every: 900ms, for: 300ms}]");
 
-    static final Key<Scenario, Optional<Nemesis>> NEMESIS = Key.<Scenario, Optional<Nemesis>>of(
+    public static final Key<Scenario, Optional<Nemesis>> NEMESIS = Key.<Scenario, Optional<Nemesis>>of(
                     "nemesis",
                     NemesisKeys.FORM,
                     scenario -> Optional.ofNullable(scenario.faults().nemesis()),
@@ -222,7 +222,7 @@ public final class ScenarioKeys {
             .allowEmpty()
             .examples("[leader-elected]", "[leader-elected, election-started]");
 
-    static final Key<Scenario, List<Threshold>> THRESHOLDS = Key.<Scenario, List<Threshold>>of(
+    public static final Key<Scenario, List<Threshold>> THRESHOLDS = Key.<Scenario, List<Threshold>>of(
                     "thresholds",
                     new ThresholdsForm(),
                     Scenario::thresholds,
@@ -442,7 +442,7 @@ public final class ScenarioKeys {
         }
     }
 
-    static void checkDescription(Values values, Scope scope) {
+    public static void checkDescription(Values values, Scope scope) {
         if (values.at(DESCRIPTION) instanceof YamlNode.Scalar text && text.cut()) {
             scope.problem(
                     ProblemCode.CUT_TEXT,

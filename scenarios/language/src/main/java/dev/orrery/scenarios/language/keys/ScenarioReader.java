@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -98,8 +99,11 @@ public final class ScenarioReader {
     private static @Nullable Scenario scenario(YamlNode root, SourceText source, Scope scope) {
         String text = String.join("\n", source.lines());
         ReleaseDefaults defaults = ReleaseDefaults.in(text);
-        Scenario scenario = root.at("services") != null
-                ? ServiceScenarioKeys.read((YamlNode.Mapping) Migration.scenario(root, defaults), scope)
+        Optional<ScenarioKind> kind = Catalog.in(scope).kinds().stream()
+                .filter(each -> root.at(each.key()) != null)
+                .findFirst();
+        Scenario scenario = kind.isPresent()
+                ? kind.get().read((YamlNode.Mapping) Migration.scenario(root, defaults), scope)
                 : Migration.read(root, text, new Keys(scope, defaults));
         return scenario == null ? null : scenario.withDefaults(defaults);
     }

@@ -48,9 +48,7 @@ public final class ScenarioReference {
             "workload",
             "Workload and clients",
             "threshold",
-            "Thresholds",
-            "services",
-            "Your own services");
+            "Thresholds");
 
     /** The maximum number of alternative keys that a row lists by name. */
     private static final int MAX_ALTERNATIVES = 6;
@@ -108,7 +106,7 @@ public final class ScenarioReference {
     /** Returns the mappings of a scenario, and that of a study. */
     private static List<Shape<?>> shapes() {
         List<Shape<?>> shapes = KeyTable.shapes();
-        shapes.addAll(KeyTable.serviceShapes());
+        shapes.addAll(KeyTable.shapesOfKinds());
         shapes.add(StudyKeys.SHAPE);
         return shapes;
     }
@@ -128,7 +126,7 @@ public final class ScenarioReference {
         StringBuilder contents = new StringBuilder("\n## Contents\n");
         for (Shape<?> shape : sections) {
             String title = title(shape);
-            String group = GROUPS.get(shape.name());
+            String group = isOfKind(shape) ? "Your own " + shape.name() : GROUPS.get(shape.name());
             if (group != null) {
                 contents.append("\n- ").append(group).append(": ");
             } else {
@@ -141,7 +139,12 @@ public final class ScenarioReference {
     }
 
     private static boolean isRepeated(Shape<?> shape, Key<?, ?> key) {
-        return shape == ServiceScenarioKeys.SHAPE && ScenarioKeys.SHAPE.keys().contains(key);
+        return isOfKind(shape) && ScenarioKeys.SHAPE.keys().contains(key);
+    }
+
+    /** Returns whether a mapping has the top-level keys of another kind of scenario. */
+    private static boolean isOfKind(Shape<?> shape) {
+        return Catalog.onClassPath().kinds().stream().anyMatch(kind -> kind.shape() == shape);
     }
 
     private static boolean isShape(String name) {
@@ -152,8 +155,8 @@ public final class ScenarioReference {
         if (shape == StudyKeys.SHAPE) {
             return "Study files";
         }
-        if (shape == ServiceScenarioKeys.SHAPE) {
-            return "Scenarios with services";
+        if (isOfKind(shape)) {
+            return "Scenarios with " + shape.name();
         }
         return shape.frame().equals("…") ? "Top-level keys" : "`" + shape.name() + "`";
     }

@@ -25,15 +25,17 @@ public final class ScenarioSchema {
                 "$schema", "http://json-schema.org/draft-07/schema#", "title", "An Orrery scenario or study");
         schema.put("if", JsonText.object("type", "object", "required", List.of(StudyKeys.STUDY)));
         schema.put("then", StudyKeys.SHAPE.object(definitions));
-        schema.put(
-                "else",
-                JsonText.object(
-                        "if",
-                        JsonText.object("type", "object", "required", List.of(ServiceScenarioKeys.SERVICES.name())),
-                        "else",
-                        ScenarioKeys.SHAPE.object(definitions),
-                        "then",
-                        ServiceScenarioKeys.SHAPE.object(definitions)));
+        Map<String, Object> scenario = ScenarioKeys.SHAPE.object(definitions);
+        for (ScenarioKind kind : Catalog.onClassPath().kinds()) {
+            scenario = JsonText.object(
+                    "if",
+                    JsonText.object("type", "object", "required", List.of(kind.key())),
+                    "else",
+                    scenario,
+                    "then",
+                    kind.shape().object(definitions));
+        }
+        schema.put("else", scenario);
         schema.put("definitions", definitions.all());
         return schema;
     }

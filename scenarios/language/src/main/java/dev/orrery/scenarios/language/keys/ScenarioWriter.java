@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.sim.fault.FaultPlan;
 import dev.orrery.sim.fault.PlannedFault;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Writes scenarios and fault plans as YAML: the inverse of reading. Defaults are left out.
@@ -27,17 +27,15 @@ public final class ScenarioWriter {
     /** Writes a scenario, which reads back as an equal one. */
     public static String write(Scenario scenario) {
         StringBuilder yaml = new StringBuilder();
-        Shape<Scenario> shape = scenario.system().hasServices() ? ServiceScenarioKeys.SHAPE : ScenarioKeys.SHAPE;
+        Optional<ScenarioKind> kind = Catalog.onClassPath().kinds().stream()
+                .filter(each -> each.includes(scenario))
+                .findFirst();
+        Shape<Scenario> shape = kind.map(ScenarioKind::shape).orElse(ScenarioKeys.SHAPE);
         shape.entries(scenario).forEach((key, value) -> {
             if (key.equals(FAULTS)) {
                 append(yaml, scenario.faults().faults());
-            } else if (key.equals("services")) {
-                yaml.append("services:\n");
-                ServiceSystem.of(scenario)
-                        .orElseThrow()
-                        .services()
-                        .forEach((name, service) ->
-                                yaml.append("  " + name + ": " + ServiceKeys.SHAPE.write(service) + "\n"));
+            } else if (kind.isPresent() && key.equals(kind.get().key())) {
+                yaml.append(kind.get().writeKey(scenario));
             } else {
                 yaml.append(key).append(": ").append(value).append('\n');
             }

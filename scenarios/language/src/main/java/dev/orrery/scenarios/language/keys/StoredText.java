@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.language.keys;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.ServiceSystem;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.ProblemCode;
 import dev.orrery.scenarios.language.ProjectDirectory;
@@ -24,11 +23,12 @@ final class StoredText {
      */
     static @Nullable String of(
             @Nullable String resolved, SourceText source, @Nullable Scenario scenario, Overrides overrides) {
-        if (scenario == null || !(scenario.system().provider() instanceof ServiceSystem system)) {
+        if (scenario == null || scenario.system().hooks().projectDirectory().isEmpty()) {
             return resolved;
         }
         String text = resolved == null ? String.join("\n", source.lines()).stripTrailing() + "\n" : resolved;
-        String edited = ProjectDirectory.set(text, Flow.text(system.directory()));
+        String edited = ProjectDirectory.set(
+                text, Flow.text(scenario.system().hooks().projectDirectory().orElseThrow()));
         // The edit keeps the user's comments, but a line cannot be added to every style of YAML, such as JSON.
         return scenario.equals(ScenarioReader.read("stored", edited, overrides, Catalog.onClassPath())
                         .scenario())

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keys of the system under test: {@code system: {name: raft-kv, nodes: 5, options: {heartbeat: 50ms}}}. */
-final class SystemKeys {
+public final class SystemKeys {
 
     private static final Key<Node, String> NODE_NAME = Key.<Node, String>of(
                     "name",
@@ -78,7 +78,7 @@ final class SystemKeys {
 
     private static final Key<Node, String> NODE_COMMAND = Key.<Node, String>of(
                     "command",
-                    ProgramKeys.SCRIPT,
+                    CommandForms.SCRIPT,
                     Node::command,
                     "A shell command that this node runs instead of the system's server, for systems such as real-redis."
                             + " {self} stands for the node's name and {address} for its IP address.")
@@ -89,7 +89,7 @@ final class SystemKeys {
 
     private static final Key<Node, Map<String, String>> NODE_FILES = Key.<Node, Map<String, String>>of(
                     "files",
-                    ProgramKeys.FILES,
+                    CommandForms.FILES,
                     Node::files,
                     "Files in the node's working directory before its first boot, for systems such as real-redis.")
             .allowEmpty()
@@ -282,7 +282,7 @@ final class SystemKeys {
     private SystemKeys() {}
 
     /** Returns whether a name is reserved for clients: c1, c2 and so on. */
-    static boolean isClientName(String name) {
+    public static boolean isClientName(String name) {
         return name.matches("c[0-9]+");
     }
 

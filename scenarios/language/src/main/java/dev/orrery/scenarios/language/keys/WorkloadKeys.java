@@ -33,7 +33,7 @@ import java.util.Map;
 /**
  * Keys of the clients' operations: {@code workload: {name: register, clients: 8, rate: 200/s, mix: {read: 60, write: 40}}}.
  */
-final class WorkloadKeys {
+public final class WorkloadKeys {
 
     /** The maximum number of requests for all named keys together. */
     private static final long MAX_REQUESTS = 10_000_000_000_000_000L;
@@ -174,7 +174,7 @@ final class WorkloadKeys {
     private WorkloadKeys() {}
 
     /** Returns the form of {@code workload}. */
-    static Shape<WorkloadSpec> shape() {
+    public static Shape<WorkloadSpec> shape() {
         Shape<WorkloadSpec> shape = Shape.<WorkloadSpec>of(
                         "workload",
                         "The operations that clients send, and their rate. You can write the name alone, such as"

@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run.advise;
 
-import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.judge.JudgedRun;
@@ -8,9 +7,7 @@ import dev.orrery.scenarios.run.judge.Rerun;
 import dev.orrery.scenarios.run.measure.MeasuredRun;
 import dev.orrery.scenarios.run.observe.ExitReasons;
 import dev.orrery.scenarios.run.play.PlayedRun;
-import dev.orrery.scenarios.run.play.ServiceCourse;
 import dev.orrery.sim.exhibit.JobRuns;
-import dev.orrery.sim.node.ProcessExit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,18 +30,23 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
         if (!isHunt) {
             warnings.addAll(SettingWarnings.of(judged));
             earlyFailure(judged).ifPresent(warnings::add);
-            if (played.course() instanceof ServiceCourse course) {
-                warnings.addAll(ServiceWarnings.of(course, played));
-            }
+
             if (measured.lock() instanceof JobRuns job && job.missed() > 0) {
                 SettingWarnings.timedOutJob(measured.requests().ledger()).ifPresent(warnings::add);
             }
         }
-        SystemSpec system = played.scenario().system();
-        if (judged.outcome().verdict() == Verdict.PASS && (system.isNative() || system.hasServices())) {
-            crashes(played).ifPresent(warnings::add);
+        if (played.course() instanceof Adviser adviser) {
+            warnings.addAll(adviser.warnings(judged));
+            return new Advice(warnings, adviser.programNotice(judged));
         }
-        return new Advice(warnings, programNotice(judged));
+        ExitReasons exits = new ExitReasons(played.programs().exits());
+        if (judged.outcome().verdict() == Verdict.PASS
+                && played.scenario().system().isNative()) {
+            exits.crashes()
+                    .ifPresent(all ->
+                            warnings.add(FaultWarning.ofSetting("crashes", "a program crashed after a fault: " + all)));
+        }
+        return new Advice(warnings, exits.between(0, played.endedAt()));
     }
 
     /** Returns this advice with the warning that needs further runs, and is therefore too slow for a sweep. */
@@ -68,25 +70,5 @@ public record Advice(List<FaultWarning> warnings, @Nullable String programNotice
                         "first fault",
                         "the run failed before its first fault: to see the faults too, run its seed with --keep-going"))
                 : Optional.empty();
-    }
-
-    /** Returns a warning if a program crashed, although a fault explains it. */
-    private static Optional<FaultWarning> crashes(PlayedRun played) {
-        List<ProcessExit> exits = played.programs().exits();
-        Optional<String> crashes = played.scenario().system().hasServices()
-                ? exits.stream()
-                        .filter(exit -> exit.status() != 0 && !exit.isByDesign())
-                        .findFirst()
-                        .map(exit -> exit.node() + " crashed after a fault: to fail on that, give it 'restart: no'")
-                : new ExitReasons(exits).crashes().map(all -> "a program crashed after a fault: " + all);
-
-        return crashes.map(text -> FaultWarning.ofSetting("crashes", text));
-    }
-
-    private static @Nullable String programNotice(JudgedRun judged) {
-        PlayedRun played = judged.measured().played();
-        return played.course() instanceof ServiceCourse course
-                ? ServiceWarnings.unseenPaths(course, judged.failsWithoutFaults())
-                : new ExitReasons(played.programs().exits()).between(0, played.endedAt());
     }
 }

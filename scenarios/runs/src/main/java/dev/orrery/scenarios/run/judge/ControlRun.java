@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  *
  * @param isDifferent whether the run had any fault, so that its control run is another run
  */
-record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun) {
+public record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun) {
     /** The start of the message about a failure that needs no fault. */
-    static final String WITHOUT_FAULTS = "even without faults, ";
+    public static final String WITHOUT_FAULTS = "even without faults, ";
 
     private static final int MAX_KNOWN = 1_000;
 
@@ -31,12 +31,12 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun
 
     private record Known(Scenario scenario, List<CheckVerdict> checks, List<ProcessExit> exits) {}
 
-    ControlRun(PlayedRun played, Rerun rerun) {
+    public ControlRun(PlayedRun played, Rerun rerun) {
         this(played.scenario(), played.seed(), !played.faults().executed().isEmpty(), rerun);
     }
 
     /** Returns the control run's first failed check, or else its first inconclusive check; empty if it passes. */
-    Optional<CheckVerdict> objection() {
+    public Optional<CheckVerdict> objection() {
         List<CheckVerdict> checks = run().checks();
         return Stream.of(Verdict.FAIL, Verdict.INCONCLUSIVE)
                 .flatMap(verdict -> checks.stream().filter(check -> check.verdict() == verdict))
@@ -44,7 +44,7 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun
     }
 
     /** Returns the control run's verdict on a check. */
-    Verdict verdictOn(String name) {
+    public Verdict verdictOn(String name) {
         return run().checks().stream()
                 .filter(check -> check.name().equals(name))
                 .map(CheckVerdict::verdict)
@@ -53,12 +53,12 @@ record ControlRun(Scenario scenario, Seed seed, boolean isDifferent, Rerun rerun
     }
 
     /** Returns that check only if it says that the programs do not work. */
-    Optional<CheckVerdict> programFailure() {
+    public Optional<CheckVerdict> programFailure() {
         return objection().filter(check -> check.name().equals(StandingCheck.PROGRAMS_RUN.text()));
     }
 
     /** Returns how often the same node exits with the same status in the control run, from a time in nanoseconds on. */
-    long exitsLike(ProcessExit exit, long from) {
+    public long exitsLike(ProcessExit exit, long from) {
         return run().exits().stream()
                 .filter(other ->
                         other.at() >= from && other.node().equals(exit.node()) && other.status() == exit.status())

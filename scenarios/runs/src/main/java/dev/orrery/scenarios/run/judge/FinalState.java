@@ -11,7 +11,6 @@ import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.fault.ExecutedFault;
-import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.request.Outages.Outage;
 import dev.orrery.sim.request.Request;
@@ -36,7 +35,7 @@ final class FinalState {
     private final PlayedRun played;
     private final long end;
 
-    /** The time for which something must not have worked at the end. The test of services cannot settle, so it gets its whole timeout. */
+    /** The time for which something must not have worked at the end. A system's own test cannot settle, so it gets its whole timeout. */
     private final long bound;
 
     /** Something that does not work between two times, and the threshold that would allow it. */
@@ -46,9 +45,9 @@ final class FinalState {
         this.run = run;
         played = run.played();
         end = played.endedAt();
-        bound = played.scenario().system().hasServices()
-                ? played.scenario().workload().timeout()
-                : Unrecovered.bound(played);
+        bound = played.scenario().system().hasBuiltInClients()
+                ? Unrecovered.bound(played)
+                : played.scenario().workload().timeout();
     }
 
     /** Returns whether something does not work that may still recover. */
@@ -98,7 +97,7 @@ final class FinalState {
     /** Returns whether something other than the system may keep it from working. Until a heal, another scheduler holds events back. */
     private boolean hasExcuse() {
         Scenario scenario = played.scenario();
-        return scenario.system().hasServices()
+        return !scenario.system().hasBuiltInClients()
                 || played.faults().effective().stream().anyMatch(ExecutedFault::remains)
                 || (!scenario.schedule().equals(Schedule.TIME)
                         && scenario.faults().heal() == null);
@@ -122,20 +121,10 @@ final class FinalState {
     }
 
     private Optional<Outage> finalOutage() {
-        MeasuredRequests requests = run.requests();
-        if (played.scenario().system().hasServices()) {
-            // The test stops before the services are healed and verified, so only its requests after the last fault
-            // count.
-            long until = requests.ledger().until();
-            boolean isVerified = played.history().operations().stream()
-                    .anyMatch(
-                            operation -> operation.invokedAt() > until && operation.outcome() == Operation.Outcome.OK);
-            return isVerified
-                    ? Optional.empty()
-                    : requests.between(Math.min(played.faults().endedAt(), until), until)
-                            .outages()
-                            .finalOutage();
+        if (played.course() instanceof Judge.Source source) {
+            return source.finalOutage(run);
         }
+        MeasuredRequests requests = run.requests();
         // Dead clients wait for nothing, but they do not show that the system works either.
         List<NodeId> clients = played.clients().ids().stream()
                 .filter(client -> played.faults().principal(client.name()).equals(client.name()))
@@ -160,7 +149,7 @@ final class FinalState {
 
     /** Also finds single clients, unless a threshold allows the outage of their zone. */
     private Optional<Finding> deadKeys() {
-        if (played.scenario().system().hasServices() || isAllowed(FinalState::isAboutOutages, "")) {
+        if (!played.scenario().system().hasBuiltInClients() || isAllowed(FinalState::isAboutOutages, "")) {
             return Optional.empty();
         }
         List<String> excused = run.metrics().zones().stream()

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates the checks of a finished run, one after the other. */
-final class Verdicts {
+public final class Verdicts {
     private static final Pattern BY_CLIENT = Pattern.compile("#[0-9]+ by (c[1-9][0-9]{0,5})\\b");
 
     private final PlayedRun played;
@@ -62,8 +62,13 @@ final class Verdicts {
         return interrupted;
     }
 
+    /** Notes that a program failed in a way that needs no fault. */
+    public void noteFailureWithoutFaults() {
+        failsWithoutFaults = true;
+    }
+
     /** Returns a new list with the verdict on the exception that ended the run, if any. */
-    List<CheckVerdict> ofException() {
+    public List<CheckVerdict> ofException() {
         List<CheckVerdict> checks = new ArrayList<>();
         SimulationException broken = played.broken();
         if (broken != null) {
@@ -137,7 +142,7 @@ final class Verdicts {
     }
 
     /** Returns the verdict of a check of the history. */
-    CheckVerdict of(String name, HistoryCheck check) {
+    public CheckVerdict of(String name, HistoryCheck check) {
         @Nullable CheckResult found;
         try {
             found = interrupted
@@ -204,7 +209,7 @@ final class Verdicts {
     }
 
     /** Returns the failure of a hosted program at a virtual time, in nanoseconds. */
-    CheckVerdict failure(String name, String message, long at) {
+    public CheckVerdict failure(String name, String message, long at) {
         long events = played.events().count();
         lateViolations.add(new LateViolation(name, message, List.of(), events));
         return new CheckVerdict(name, Verdict.FAIL, message, events, at, List.of());
@@ -215,7 +220,7 @@ final class Verdicts {
         return new CheckVerdict(name, Verdict.INCONCLUSIVE, why, null, null, List.of(), null, why);
     }
 
-    static CheckVerdict unknown(String name, String why) {
+    public static CheckVerdict unknown(String name, String why) {
         return new CheckVerdict(name, Verdict.INCONCLUSIVE, why, null, null, List.of());
     }
 

@@ -43,12 +43,9 @@ final class WorkloadJudge implements Judge {
     @Override
     public List<CheckVerdict> checks(Verdicts verdicts, MeasuredRequests requests) {
         List<CheckVerdict> checks = verdicts.ofScenario(course);
-        // The browser build omits the code that judges programs.
-        if (scenario.system().isNative() || played.programs().exits().stream().anyMatch(exit -> exit.status() != 0)) {
-            new ProgramFailures(played)
-                    .verdict(new ControlRun(played, rerun), verdicts)
-                    .ifPresent(checks::add);
-        }
+        new ProgramFailures(played)
+                .verdict(new ControlRun(played, rerun), verdicts)
+                .ifPresent(checks::add);
         Heal heal = scenario.faults().heal();
         if (heal != null) {
             healChecks(heal, played, course, requests)

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.run.observe;
 
-import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.sim.check.Counted;
 import dev.orrery.sim.check.StallReason;
 import dev.orrery.sim.node.NodeId;
@@ -28,7 +28,7 @@ public record ExitReasons(List<ProcessExit> exits) implements StallReason {
         Map<NodeId, ProcessExit> last = new LinkedHashMap<>();
         exits.stream()
                 .filter(exit -> exit.at() >= from && exit.at() <= to)
-                .filter(exit -> exit.status() != 0 || !exit.node().name().equals(ServiceSystem.TEST))
+                .filter(exit -> exit.status() != 0 || !exit.node().name().equals(SystemSpec.TEST_NODE))
                 .forEach(exit -> last.put(exit.node(), exit));
         return last.isEmpty()
                 ? null

@@ -8,8 +8,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a run's record that depends on what drove it. */
-public sealed interface Course permits Course.OfWorkload, Course.OfScript, ServiceCourse {
+/**
+ * The part of a run's record that depends on what drove it. The course of a {@link RunKind.Source} also implements
+ * {@code Judge.Source} and {@code Adviser}, through which the later stages call it.
+ */
+public interface Course {
     /**
      * A run with built-in clients.
      *

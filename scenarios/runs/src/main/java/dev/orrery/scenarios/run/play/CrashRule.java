@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.run.play;
 
-import dev.orrery.scenarios.ServiceSystem;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.fault.FaultInjector;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /** The rule for the exits of hosted programs, in scenarios and in JUnit tests: a crash needs a fault that explains it, and crashes must stop. */
 public final class CrashRule {
     /** The time after a fault in which it still explains a crash, because a program may detect it late. */
-    static final long GRACE_NANOS = 3_000_000_000L;
+    public static final long GRACE_NANOS = 3_000_000_000L;
 
     public static final int LOOP_CRASHES = 3;
 
@@ -82,7 +82,7 @@ public final class CrashRule {
                 .or(this::loop);
     }
 
-    boolean isUnexplained(ProcessExit crash) {
+    public boolean isUnexplained(ProcessExit crash) {
         List<ExecutedFault> earlier = faults.effective().stream()
                 .filter(fault -> fault.at() <= crash.at())
                 .toList();
@@ -106,7 +106,7 @@ public final class CrashRule {
         List<NodeId> peers = new ArrayList<>(List.of(node));
         for (int next = 0; next < peers.size(); next++) {
             NodeId peer = peers.get(next);
-            if (next == 0 || !peer.name().equals(ServiceSystem.TEST)) {
+            if (next == 0 || !peer.name().equals(SystemSpec.TEST_NODE)) {
                 peers.addAll(simulation.nodes().stream()
                         .filter(other -> !peers.contains(other) && simulation.haveCommunicated(peer, other))
                         .toList());

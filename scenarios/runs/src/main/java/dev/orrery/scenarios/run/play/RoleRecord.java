@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.run.play;
 
-import dev.orrery.scenarios.ServiceCluster;
 import dev.orrery.scenarios.run.observe.NoteRecorder;
 import dev.orrery.scenarios.run.observe.ReportKeeper;
 import dev.orrery.scenarios.run.observe.RoleTerms;
@@ -13,12 +12,7 @@ import dev.orrery.scenarios.run.observe.RoleTerms;
  */
 public record RoleRecord(RoleTerms terms, NoteRecorder notes, ReportKeeper reports, boolean isOneGroup) {
     static RoleRecord of(RunSetup setup) {
-        boolean isOneGroup = setup.cluster() instanceof ServiceCluster services
-                ? services.isOneGroup()
-                : setup.hooks().electorates().stream()
-                                .filter(group -> group.size() > 1)
-                                .count()
-                        <= 1;
-        return new RoleRecord(setup.terms(), setup.notes(), setup.reports(), isOneGroup);
+        return new RoleRecord(
+                setup.terms(), setup.notes(), setup.reports(), setup.hooks().isOneGroup());
     }
 }

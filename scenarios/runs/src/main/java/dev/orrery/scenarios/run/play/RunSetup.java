@@ -37,7 +37,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The fixed parts of one run: its simulation, cluster, fault injector and observers. A {@link RunKind} starts the nodes. */
-final class RunSetup {
+public final class RunSetup {
     private final Scenario scenario;
     private final Seed seed;
     private final RunOptions options;
@@ -136,8 +136,18 @@ final class RunSetup {
         simulation.history().setProvenance(new Provenance(workload.provider().name(), chosen, checks));
     }
 
+    /** Lets a nemesis choose faults that suit arbitrary programs. Call this before {@link #startFaults}. */
+    public void aimFaultsAtPrograms() {
+        if (scenario.defaults().fitsFaultsToRun()) {
+            faults.hostsPrograms();
+            if (scenario.defaults().aimsFaults()) {
+                faults.aimAtPrograms();
+            }
+        }
+    }
+
     /** Starts faults whose times count from now. */
-    void startFaults(FaultPlan plan) {
+    public void startFaults(FaultPlan plan) {
         if (!scenario.defaults().keepsDowntimes()) {
             faults.shortenCrashes();
         }
@@ -145,12 +155,7 @@ final class RunSetup {
             faults.start(plan);
             return;
         }
-        if (scenario.system().hasServices()) {
-            faults.hostsPrograms();
-        }
-        if (scenario.defaults().aimsFaults() && scenario.system().hasServices()) {
-            faults.aimAtPrograms();
-        }
+
         if (scenario.defaults().aimsFaults() && scenario.system().hasErrorResponses()) {
             faults.hasErrorResponses();
         }
@@ -177,7 +182,7 @@ final class RunSetup {
                 : new int[0];
     }
 
-    NodeId addServer(String name, @Nullable String zone) {
+    public NodeId addServer(String name, @Nullable String zone) {
         return addServer(name, zone, 0);
     }
 
@@ -220,8 +225,8 @@ final class RunSetup {
         if (other != null) {
             simulation.observe(other);
         }
-        // The verdicts on services quote the output of their programs.
-        if (scenario.system().hasServices()
+        // The verdict of a system's own test quotes the output of the programs.
+        if (!scenario.system().hasBuiltInClients()
                 || (options.reports() && scenario.system().isNative())) {
             simulation.observe(log);
         }
@@ -239,12 +244,12 @@ final class RunSetup {
         return min == max ? min : min + new RandomStream(seed.key(stream)).below(max - min + 1);
     }
 
-    boolean shouldContinue() {
+    public boolean shouldContinue() {
         options.progress().report(Math.min(simulation.now(), scenario.duration()), scenario.duration());
         return !options.progress().isCancelled() && simulation.digest().events() < options.maxEvents();
     }
 
-    Scenario scenario() {
+    public Scenario scenario() {
         return scenario;
     }
 
@@ -256,7 +261,7 @@ final class RunSetup {
         return options;
     }
 
-    ProgramOutput log() {
+    public ProgramOutput log() {
         return log;
     }
 
@@ -264,7 +269,7 @@ final class RunSetup {
         return operationSteps;
     }
 
-    Simulation simulation() {
+    public Simulation simulation() {
         return simulation;
     }
 
@@ -280,7 +285,7 @@ final class RunSetup {
         return terms;
     }
 
-    FaultInjector faults() {
+    public FaultInjector faults() {
         return faults;
     }
 

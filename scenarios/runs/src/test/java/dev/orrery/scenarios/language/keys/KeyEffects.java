@@ -1,6 +1,10 @@
 package dev.orrery.scenarios.language.keys;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.Shape;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +59,7 @@ public final class KeyEffects {
 
     private KeyEffects() {}
 
-    /** Reads a scenario that may refer to the data files of the examples. */
+    /** Reads a scenario that may refer to the data files of the examples, in the resources of the module that is being tested. */
     public static ScenarioReader.Reading read(String text) {
         Path files = Path.of("src/test/resources/dev/orrery/scenarios/language/keys/data");
         return ScenarioReader.read(
@@ -79,6 +83,24 @@ public final class KeyEffects {
         return effects;
     }
 
+    /** Returns the scenarios with the distinct examples of each key that only another kind of scenario has, by the key's path. */
+    public static Map<String, List<String>> examplesOfKinds() {
+        Map<String, List<String>> examples = new LinkedHashMap<>();
+        for (Shape<?> shape : KeyTable.shapesOfKinds()) {
+            for (Key<?, ?> key : KeyTable.keys(shape)) {
+                if (!ScenarioKeys.SHAPE.keys().contains(key)) {
+                    examples.put(
+                            shape.name() + "." + key.name(),
+                            key.examples().stream()
+                                    .distinct()
+                                    .map(example -> scenario(shape, key, example))
+                                    .toList());
+                }
+            }
+        }
+        return examples;
+    }
+
     /** Returns whether a key selects the kind of its mapping, or has only one possible value. */
     static boolean isFixed(Key<?, ?> key) {
         return key.examples().isEmpty()
@@ -93,7 +115,7 @@ public final class KeyEffects {
             keys.put(line.substring(0, colon), line.substring(colon + 2));
         }
         String where = shape.name() + "." + key.name();
-        if (KeyTable.serviceShapes().contains(shape)) {
+        if (KeyTable.shapesOfKinds().contains(shape)) {
             keys.keySet().removeAll(List.of("system", "workload"));
             keys.putIfAbsent("services", "{cache: {redis: []}}");
             keys.putIfAbsent("test", "./test.sh");
@@ -141,5 +163,13 @@ public final class KeyEffects {
         String frame = key.exampleFrame() == null ? shape.frame() : key.exampleFrame();
         String separator = frame.equals("…") ? "\n" : ", ";
         return frame.replace("…", key.exampleSiblings().isEmpty() ? entry : key.exampleSiblings() + separator + entry);
+    }
+
+    /** Reads a scenario that must be valid. */
+    public static Scenario meaning(String text) {
+        ScenarioReader.Reading reading = read(text);
+        String report = new ProblemReport(List.of(reading.source()), reading.problems()).text();
+        assertNotNull(reading.scenario(), () -> text + report);
+        return reading.scenario();
     }
 }

@@ -1,16 +1,14 @@
 package dev.orrery.scenarios.language.keys;
 
+import static dev.orrery.scenarios.language.keys.KeyEffects.meaning;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.language.ProblemReport;
 import dev.orrery.scenarios.language.form.Key;
 import dev.orrery.scenarios.language.form.Shape;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,23 +31,6 @@ final class KeyEffectsTest {
         for (Shape<?> shape : KeyTable.shapes()) {
             for (Key<?, ?> key : KeyTable.keys(shape)) {
                 key.examples().forEach(example -> meaning(KeyEffects.scenario(shape, key, example)));
-            }
-        }
-    }
-
-    @Test
-    @Tag("slow")
-    void keysOfServicesHaveAnEffectAndReadBack() {
-        for (Shape<?> shape : KeyTable.serviceShapes()) {
-            for (Key<?, ?> key : KeyTable.keys(shape)) {
-                if (!ScenarioKeys.SHAPE.keys().contains(key)) {
-                    List<Scenario> scenarios = key.examples().stream()
-                            .distinct()
-                            .map(example -> meaning(KeyEffects.scenario(shape, key, example)))
-                            .toList();
-                    assertEquals(scenarios.size(), scenarios.stream().distinct().count(), key.name());
-                    scenarios.forEach(scenario -> assertEquals(scenario, meaning(ScenarioWriter.write(scenario))));
-                }
             }
         }
     }
@@ -79,12 +60,5 @@ final class KeyEffectsTest {
             String written = ScenarioWriter.write(scenario);
             assertEquals(scenario, meaning(written), written);
         }
-    }
-
-    private static Scenario meaning(String text) {
-        ScenarioReader.Reading reading = KeyEffects.read(text);
-        String report = new ProblemReport(List.of(reading.source()), reading.problems()).text();
-        assertNotNull(reading.scenario(), () -> text + report);
-        return reading.scenario();
     }
 }

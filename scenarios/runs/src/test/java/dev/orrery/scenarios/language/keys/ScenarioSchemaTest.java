@@ -1,34 +1,14 @@
 package dev.orrery.scenarios.language.keys;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static dev.orrery.scenarios.language.keys.SchemaAgreement.agree;
 
-import com.networknt.schema.InputFormat;
-import com.networknt.schema.Schema;
-import com.networknt.schema.SchemaRegistry;
-import com.networknt.schema.SpecificationVersion;
-import dev.orrery.reports.document.JsonText;
-import dev.orrery.scenarios.language.YamlNode;
-import dev.orrery.scenarios.language.YamlReader;
-import dev.orrery.scenarios.library.Library;
-import java.io.IOException;
-import java.io.InputStream;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The JSON schema accepts and rejects the same files as the validator, as far as a schema can express the rules. */
 @Tag("slow")
 final class ScenarioSchemaTest {
-
-    private static final Schema SCHEMA = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
-            .getSchema(ScenarioSchema.text(), InputFormat.JSON);
 
     private static final String MINIMAL = """
             name: least
@@ -97,15 +77,6 @@ final class ScenarioSchemaTest {
             MINIMAL + "thresholds: {failed: \"< 5\"}\n");
 
     @Test
-    void schemaAndValidatorAcceptBundledScenarios() throws IOException {
-        for (String name : Library.namesWithReal()) {
-            try (InputStream in = Library.open(name)) {
-                agree(new String(in.readAllBytes(), StandardCharsets.UTF_8), true);
-            }
-        }
-    }
-
-    @Test
     void schemaAndValidatorAcceptAllExamples() {
         for (KeyEffects.Effect effect : KeyEffects.all()) {
             agree(effect.one(), true);
@@ -136,48 +107,5 @@ final class ScenarioSchemaTest {
     @Test
     void schemaAndValidatorRejectTheSameErrors() {
         WRONG.forEach(text -> agree(text, false));
-    }
-
-    private static void agree(String text, boolean good) {
-        ScenarioReader.Reading reading = KeyEffects.read(text);
-        assertEquals(good, reading.errors().isEmpty(), () -> "the validator on\n" + text + reading.errors());
-        List<?> violations = SCHEMA.validate(json(text), InputFormat.JSON);
-        if (good) {
-            assertEquals(List.of(), violations, () -> "the schema on\n" + text);
-        } else {
-            assertNotEquals(List.of(), violations, () -> "the schema on\n" + text);
-        }
-    }
-
-    /** Converts the file to JSON like editors, which read YAML 1.2 with its core schema. */
-    private static String json(String yaml) {
-        return JsonText.of(value(YamlReader.parse(yaml)));
-    }
-
-    private static @Nullable Object value(YamlNode node) {
-        if (node instanceof YamlNode.Mapping mapping) {
-            Map<String, Object> object = new LinkedHashMap<>();
-            mapping.entries().forEach(entry -> object.put(entry.key().text(), value(entry.value())));
-            return object;
-        }
-        if (node instanceof YamlNode.Sequence sequence) {
-            List<Object> list = new ArrayList<>();
-            sequence.items().forEach(item -> list.add(value(item)));
-            return list;
-        }
-        YamlNode.Scalar scalar = (YamlNode.Scalar) node;
-        return scalar.plain() ? resolved(scalar.text()) : scalar.text();
-    }
-
-    private static @Nullable Object resolved(String text) {
-        if (text.matches("[-+]?[0-9]+(\\.[0-9]+)?")) {
-            return new BigDecimal(text);
-        }
-        return switch (text) {
-            case "", "~", "null" -> null;
-            case "true" -> true;
-            case "false" -> false;
-            default -> text;
-        };
     }
 }
