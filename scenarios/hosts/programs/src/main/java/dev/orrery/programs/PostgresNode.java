@@ -2,7 +2,7 @@ package dev.orrery.programs;
 
 import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 
-import dev.orrery.services.SqlScript;
+import dev.orrery.reports.text.SqlScript;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.supervisor.NativeProgram;
 import dev.orrery.supervisor.RealServers;

@@ -1,5 +1,6 @@
 package dev.orrery.services;
 
+import dev.orrery.reports.text.SqlScript;
 import dev.orrery.scenarios.Secrets;
 import dev.orrery.scenarios.run.play.RunKind;
 import dev.orrery.scenarios.run.play.RunSetup;

@@ -1,7 +1,6 @@
-package dev.orrery.services;
+package dev.orrery.reports.text;
 
 import dev.orrery.reports.input.TextDecoder;
-import dev.orrery.reports.text.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.regex.Pattern;
