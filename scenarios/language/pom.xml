@@ -37,12 +37,6 @@
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
     </dependency>
-    <!-- The systems that the tests' scenarios run. -->
-    <dependency>
-      <groupId>dev.orrery</groupId>
-      <artifactId>algorithms-extras</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -104,4 +98,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The systems that the tests' scenarios name. With -Dmaven.test.skip, they are not built. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>algorithms-extras</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>real</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -30,12 +30,6 @@
       <version>${asm.version}</version>
       <optional>true</optional>
     </dependency>
-    <!-- The systems that the tests' scenarios run. -->
-    <dependency>
-      <groupId>dev.orrery</groupId>
-      <artifactId>algorithms-extras</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -102,7 +96,7 @@
   </build>
 
   <profiles>
-    <!-- The tests use the small systems in the test jar of runs. With -Dmaven.test.skip, that jar is not built. -->
+    <!-- The systems that the tests' scenarios run. With -Dmaven.test.skip, they are not built. -->
     <profile>
       <id>tests</id>
       <activation>
@@ -111,6 +105,11 @@
         </property>
       </activation>
       <dependencies>
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>algorithms-extras</artifactId>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>dev.orrery</groupId>
           <artifactId>runs</artifactId>

@@ -28,20 +28,9 @@
       <groupId>com.dynatrace.hash4j</groupId>
       <artifactId>hash4j</artifactId>
     </dependency>
-    <!-- The systems that the tests' scenarios run. -->
-    <dependency>
-      <groupId>dev.orrery</groupId>
-      <artifactId>algorithms-extras</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.orrery</groupId>
-      <artifactId>real</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -81,4 +70,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- The systems that the tests' scenarios run. With -Dmaven.test.skip, they are not built. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>algorithms-extras</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.orrery</groupId>
+          <artifactId>real</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -63,6 +63,15 @@ final class ArchitectureTest {
             .because("hashing, locks and Raft must be readable on their own");
 
     @ArchTest
+    static final ArchRule runNeedsNoReaderOfHistories = noClasses()
+            .that()
+            .resideInAPackage("dev.orrery.scenarios.run..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("dev.orrery.scenarios.history..")
+            .because("only services and commands read the histories of other programs");
+
+    @ArchTest
     static final ArchRule packagesFormNoCycle =
             slices().matching("dev.orrery.(**)").should().beFreeOfCycles();
 

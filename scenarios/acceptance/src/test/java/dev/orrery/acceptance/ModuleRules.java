@@ -29,7 +29,7 @@ final class ModuleRules {
 
             sim-core/native           sim-core
             algorithms/real           algorithms sim-core/native
-            scenarios/hosts/services  scenarios/reproduce
+            scenarios/hosts/services  scenarios/runs
             scenarios/hosts/junit     scenarios/reproduce reports
             scenarios/hosts/programs  scenarios/hosts/junit sim-core/native
 
