@@ -1,6 +1,8 @@
 package dev.orrery.sim;
 
+import dev.orrery.sim.check.ViolationKind;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +31,28 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
      * has the library's frame and yours.
      */
     public static String describe(Throwable thrown) {
+        List<StackTraceElement> origin = origin(thrown);
+        return origin.isEmpty()
+                ? thrown.toString()
+                : origin.stream()
+                        .map(String::valueOf)
+                        .collect(Collectors.joining(", called from ", thrown + ", at ", ""));
+    }
+
+    /**
+     * Returns an exception's class and the methods of its origin. The number of a lambda or an anonymous class changes with unrelated edits,
+     * and the place of a stack overflow is accidental, so both are omitted.
+     */
+    public static ViolationKind kind(Throwable thrown) {
+        String type = thrown.getClass().getName();
+        String methods = origin(thrown).stream()
+                .map(frame -> (frame.getClassName() + "." + frame.getMethodName()).replaceAll("lambda\\$|\\$\\d+", ""))
+                .collect(Collectors.joining(", called from "));
+        return new ViolationKind(
+                methods.isEmpty() || thrown instanceof StackOverflowError ? type : type + " in " + methods);
+    }
+
+    private static List<StackTraceElement> origin(Throwable thrown) {
         List<StackTraceElement> called = frames(thrown).stream()
                 .filter(frame -> !frame.getClassName().matches("(javax?|jdk|sun)\\..*"))
                 .takeWhile(frame -> !frame.getClassName().matches(CALLERS))
@@ -37,14 +61,14 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
                 .filter(frame -> !frame.getClassName().startsWith("dev.orrery."))
                 .toList();
         if (own.isEmpty()) {
-            return called.isEmpty() ? thrown.toString() : thrown + ", at " + called.get(0);
+            return called.stream().limit(1).toList();
         }
         String handler = organisation(own.get(own.size() - 1));
         StackTraceElement first = own.stream()
                 .filter(frame -> organisation(frame).equals(handler))
                 .findFirst()
                 .orElseThrow();
-        return thrown + ", at " + own.get(0) + (first.equals(own.get(0)) ? "" : ", called from " + first);
+        return Stream.of(own.get(0), first).distinct().toList();
     }
 
     /** Returns the first two components of a frame's package. */

@@ -1,14 +1,14 @@
 package dev.orrery.real;
 
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import org.jspecify.annotations.Nullable;
 
 /** The check that the servers still have each acknowledged write at the end of a run, according to the {@link WriteAudit}. */
-final class NoAuditedWriteLost implements Invariant {
+final class NoAuditedWriteLost extends BundledInvariant {
     static final Check CHECK = new Check.OnNodes(
             "The primary has every write that was acknowledged to a client. A violation means that a replica"
                     + " without the write was promoted, or that the primary lost the write in a restart.",

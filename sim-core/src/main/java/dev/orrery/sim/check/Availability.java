@@ -163,14 +163,15 @@ public final class Availability implements HistoryCheck {
                 .findFirst()
                 .orElse("");
         return CheckResult.fail(
-                NAME,
-                what + " from " + Durations.format(outage.from()) + " to "
-                        + Durations.format(outage.to())
-                        + ending
-                        + ", which is longer than the " + allowed() + " after the heal at "
-                        + Durations.format(healedAt) + ": " + (why == null ? "the system gives no reason" : why)
-                        + error,
-                operations);
+                        NAME,
+                        what + " from " + Durations.format(outage.from()) + " to "
+                                + Durations.format(outage.to())
+                                + ending
+                                + ", which is longer than the " + allowed() + " after the heal at "
+                                + Durations.format(healedAt) + ": " + (why == null ? "the system gives no reason" : why)
+                                + error,
+                        operations)
+                .ofKind(new ViolationKind("no-recovery", why == null ? "" : why));
     }
 
     private String allowed() {

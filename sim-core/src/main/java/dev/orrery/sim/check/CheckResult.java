@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param operations the history indices of the operations involved, starting with the illegal operation; may be empty
  * @param certificate the proof that the history is or is not linearizable, or null for other results
  * @param notExercised the reason why a passing run did not test the property; null if it did, or if the outcome is not a pass
+ * @param kind the kind of the violation, which only bundled checks name; otherwise null
  */
 @API(status = STABLE, since = "0.1.0")
 public record CheckResult(
@@ -31,7 +32,8 @@ public record CheckResult(
         long event,
         List<Integer> operations,
         @Nullable Certificate certificate,
-        @Nullable String notExercised) {
+        @Nullable String notExercised,
+        @Nullable ViolationKind kind) {
 
     /** The value of {@code event} if the result does not refer to an event. */
     public static final long NO_EVENT = -1;
@@ -60,6 +62,18 @@ public record CheckResult(
         return name + " " + outcome + (event == NO_EVENT ? "" : " at event " + event) + ": " + message;
     }
 
+    /** Returns this result with the name of its kind of violation, in lower case with hyphens. */
+    @API(status = API.Status.INTERNAL)
+    public CheckResult ofKind(String kind) {
+        return ofKind(new ViolationKind(kind));
+    }
+
+    /** Returns this result with a kind of violation. */
+    @API(status = API.Status.INTERNAL)
+    public CheckResult ofKind(@Nullable ViolationKind kind) {
+        return new CheckResult(name, outcome, message, event, operations, certificate, notExercised, kind);
+    }
+
     /** Creates the result of a check that was exercised. */
     public CheckResult(
             String name,
@@ -68,7 +82,7 @@ public record CheckResult(
             long event,
             List<Integer> operations,
             @Nullable Certificate certificate) {
-        this(name, outcome, message, event, operations, certificate, null);
+        this(name, outcome, message, event, operations, certificate, null, null);
     }
 
     /** Creates a result without a certificate. */
@@ -97,7 +111,8 @@ public record CheckResult(
         explanation.operations().stream()
                 .filter(operation -> operation != explanation.illegalOperation())
                 .forEach(operations::add);
-        return new CheckResult(name, Outcome.FAIL, message, NO_EVENT, operations, explanation);
+        return new CheckResult(name, Outcome.FAIL, message, NO_EVENT, operations, explanation)
+                .ofKind(explanation.anomaly().code());
     }
 
     /** Creates a failing result for a violation at the given event. */
@@ -117,7 +132,7 @@ public record CheckResult(
      */
     public CheckResult notExercisedIf(boolean condition, String reason) {
         return condition && notExercised == null
-                ? new CheckResult(name, outcome, message, event, operations, certificate, reason)
+                ? new CheckResult(name, outcome, message, event, operations, certificate, reason, kind)
                 : this;
     }
 }

@@ -65,12 +65,13 @@ public final class Convergence implements HistoryCheck {
             }
             String message = disagreement.what() + ", " + Durations.brief(endedAt - healedAt) + " after the heal";
             return CheckResult.fail(
-                    NAME,
-                    change == null
-                            ? message
-                            : message + " and " + Durations.brief(endedAt - change.invokedAt())
-                                    + " after the key was last changed",
-                    change == null ? List.of() : List.of(change.index()));
+                            NAME,
+                            change == null
+                                    ? message
+                                    : message + " and " + Durations.brief(endedAt - change.invokedAt())
+                                            + " after the key was last changed",
+                            change == null ? List.of() : List.of(change.index()))
+                    .ofKind(disagreement.kind());
         }
         String differences = recentDifferences > 0
                 ? " except for " + Counted.of(recentDifferences, "difference") + " that arose"

@@ -45,10 +45,11 @@ class AvailabilityTest {
 
         assertEquals(
                 CheckResult.fail(
-                        "availability",
-                        "no client got a response from 50s to 1m (then clients stopped waiting), which"
-                                + " is longer than the 5s allowed after the heal at 50s: no leader",
-                        List.of(1)),
+                                "availability",
+                                "no client got a response from 50s to 1m (then clients stopped waiting), which"
+                                        + " is longer than the 5s allowed after the heal at 50s: no leader",
+                                List.of(1))
+                        .ofKind(new ViolationKind("no-recovery", "no leader")),
                 check());
         assertEquals(List.of("50000..60000"), asked);
     }
@@ -145,9 +146,10 @@ class AvailabilityTest {
 
         assertEquals(
                 CheckResult.fail(
-                        "availability",
-                        "no write operation succeeded from 50s to 59.91s, which is longer than the 5s allowed after the heal at 50s: no leader; the first request failed with: rejected",
-                        List.of(201)),
+                                "availability",
+                                "no write operation succeeded from 50s to 59.91s, which is longer than the 5s allowed after the heal at 50s: no leader; the first request failed with: rejected",
+                                List.of(201))
+                        .ofKind(new ViolationKind("no-recovery", "no leader")),
                 check());
     }
 

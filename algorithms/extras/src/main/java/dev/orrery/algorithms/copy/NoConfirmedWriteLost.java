@@ -1,12 +1,12 @@
 package dev.orrery.algorithms.copy;
 
-import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import org.jspecify.annotations.Nullable;
 
 /** The invariant that no acknowledged write is lost. It fails when a server discards such a write, or at the end of the run. */
-final class NoConfirmedWriteLost implements Invariant {
+final class NoConfirmedWriteLost extends BundledInvariant {
     private @Nullable ConfirmedWrites writes;
     private boolean hasEnded;
 
@@ -21,14 +21,14 @@ final class NoConfirmedWriteLost implements Invariant {
             return null;
         }
         writes = server.confirmed;
-        return server.lost().isEmpty() ? null : node + " discarded " + server.lost();
+        return server.lost().isEmpty() ? null : violated("discarded-write", node + " discarded " + server.lost());
     }
 
     @Override
     public @Nullable String ended() {
         hasEnded = true;
         String lost = writes == null ? "" : writes.describeLost();
-        return lost.isEmpty() ? null : "the cluster lacks " + lost;
+        return lost.isEmpty() ? null : violated("missing-write", "the cluster lacks " + lost);
     }
 
     @Override

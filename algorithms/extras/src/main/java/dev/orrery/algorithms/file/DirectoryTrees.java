@@ -4,6 +4,7 @@ import dev.orrery.algorithms.encoding.ByteReader;
 import dev.orrery.algorithms.encoding.ByteWriter;
 import dev.orrery.algorithms.file.tree.FileError;
 import dev.orrery.algorithms.file.tree.FilePath;
+import dev.orrery.sim.check.BundledInvariant.Flaw;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -326,16 +327,18 @@ final class DirectoryTrees {
 
     /** Returns what is wrong with the shape of the trees: a name that leads to nothing, or a node without exactly one name; null if nothing is. */
     @Nullable
-    String flaw() {
+    Flaw flaw() {
         Map<Long, String> names = new TreeMap<>();
         for (Node directory : nodes.values()) {
             for (Map.Entry<String, Long> entry : directory.entries.entrySet()) {
                 if (!nodes.containsKey(entry.getValue())) {
-                    return "the entry " + entry.getKey() + " points to nothing";
+                    return new Flaw("dangling-entry", "the entry " + entry.getKey() + " points to nothing");
                 }
                 String other = names.put(entry.getValue(), entry.getKey());
                 if (other != null) {
-                    return "the entries " + other + " and " + entry.getKey() + " point to the same file or directory";
+                    return new Flaw(
+                            "shared-entry",
+                            "the entries " + other + " and " + entry.getKey() + " point to the same file or directory");
                 }
             }
         }
@@ -343,8 +346,10 @@ final class DirectoryTrees {
         forEach((path, node) -> reached[0]++);
         return reached[0] == size()
                 ? null
-                : (size() - reached[0]) + " files and directories cannot be reached from the root"
-                        + (names.size() == size() ? " because a directory is its own ancestor" : "");
+                : new Flaw(
+                        "unreachable-entry",
+                        (size() - reached[0]) + " files and directories cannot be reached from the root"
+                                + (names.size() == size() ? " because a directory is its own ancestor" : ""));
     }
 
     void write(ByteWriter out) {

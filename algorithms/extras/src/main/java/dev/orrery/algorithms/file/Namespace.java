@@ -5,6 +5,7 @@ import dev.orrery.algorithms.encoding.ByteWriter;
 import dev.orrery.algorithms.file.DirectoryTrees.Node;
 import dev.orrery.algorithms.file.tree.FileError;
 import dev.orrery.algorithms.statemachine.StateMachine;
+import dev.orrery.sim.check.BundledInvariant.Flaw;
 import dev.orrery.sim.node.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -260,7 +261,7 @@ public final class Namespace implements StateMachine {
     }
 
     /** Returns what is wrong with the shape of the trees: a name that leads to nothing, or a node without exactly one name; null if nothing is. */
-    public @Nullable String flaw() {
+    public @Nullable Flaw flaw() {
         return trees.flaw();
     }
 

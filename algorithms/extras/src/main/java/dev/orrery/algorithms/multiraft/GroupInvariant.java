@@ -4,6 +4,7 @@ import dev.orrery.algorithms.raft.RaftServer;
 import dev.orrery.algorithms.raft.check.RaftChecks;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.ViolationKind;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.ArrayList;
@@ -24,6 +25,8 @@ public final class GroupInvariant implements Invariant {
     private final Map<Integer, Invariant> byGroup = new TreeMap<>();
     /** By server index, its groups. An array, since it is read after every event. */
     private Member[][] members = {};
+
+    private @Nullable ViolationKind kind;
 
     private GroupInvariant(Supplier<Invariant> make) {
         this.make = make;
@@ -100,15 +103,21 @@ public final class GroupInvariant implements Invariant {
             if (parts == ALL_PARTS || (changes.latest(i) & parts) != 0) {
                 String violation = its[i].invariant.afterEvent(node, its[i].raft);
                 if (violation != null) {
-                    return in(its[i], violation);
+                    return in(its[i].group, its[i].invariant, violation);
                 }
             }
         }
         return null;
     }
 
-    private static String in(Member member, String violation) {
-        return "group " + member.group + ": " + violation;
+    private String in(int group, Invariant violated, String message) {
+        kind = violated.violationKind();
+        return "group " + group + ": " + message;
+    }
+
+    @Override
+    public @Nullable ViolationKind violationKind() {
+        return kind;
     }
 
     @Override
@@ -146,7 +155,7 @@ public final class GroupInvariant implements Invariant {
         for (Member member : members[node.index()]) {
             String violation = check.apply(member.invariant, member.raft);
             if (violation != null) {
-                return in(member, violation);
+                return in(member.group, member.invariant, violation);
             }
         }
         return null;
@@ -156,7 +165,7 @@ public final class GroupInvariant implements Invariant {
         for (Map.Entry<Integer, Invariant> each : byGroup.entrySet()) {
             String violation = check.apply(each.getValue());
             if (violation != null) {
-                return "group " + each.getKey() + ": " + violation;
+                return in(each.getKey(), each.getValue(), violation);
             }
         }
         return null;

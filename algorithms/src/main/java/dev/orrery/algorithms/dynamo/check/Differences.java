@@ -70,11 +70,16 @@ public final class Differences {
         for (Map.Entry<NodeId, DynamoServer> each : servers.entrySet()) {
             PartitionOwnership ownership = ownership(each.getValue());
             if (ownership.epoch() < latest) {
-                add(each.getKey() + " has the view of epoch " + ownership.epoch() + ", but the latest is epoch "
-                        + latest);
+                add(
+                        "stale-view",
+                        each.getKey() + " has the view of epoch " + ownership.epoch() + ", but the latest is epoch "
+                                + latest);
             } else if (!ownership.missing().isEmpty()) {
-                add(each.getKey() + " has not yet fetched the keys of "
-                        + Counted.of(ownership.missing().size(), "partition") + missingSources(each.getValue()));
+                add(
+                        "unfetched-keys",
+                        each.getKey() + " has not yet fetched the keys of "
+                                + Counted.of(ownership.missing().size(), "partition")
+                                + missingSources(each.getValue()));
             }
         }
         if (found.isEmpty() && !servers.isEmpty()) {
@@ -102,8 +107,8 @@ public final class Differences {
         return "";
     }
 
-    private void add(String what) {
-        found.add(new Disagreement(null, what));
+    private void add(String kind, String what) {
+        found.add(new Disagreement(null, what).ofKind(kind));
     }
 
     private static PartitionOwnership ownership(DynamoServer server) {
@@ -132,7 +137,9 @@ public final class Differences {
             List<Object> others = keyspace(other).get(key).values();
             if (!ones.equals(others)) {
                 found.add(new Disagreement(
-                        key, "for key " + key + ", " + one + " has " + ones + " and " + other + " has " + others));
+                                key,
+                                "for key " + key + ", " + one + " has " + ones + " and " + other + " has " + others)
+                        .ofKind("different-values"));
             }
         }
     }

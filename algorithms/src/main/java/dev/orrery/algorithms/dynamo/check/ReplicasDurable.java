@@ -8,8 +8,8 @@ import dev.orrery.algorithms.dynamo.client.DynamoClient;
 import dev.orrery.algorithms.dynamo.version.Dot;
 import dev.orrery.algorithms.dynamo.version.Siblings;
 import dev.orrery.algorithms.dynamo.version.Siblings.Version;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import dev.orrery.sim.system.ClientProcess;
@@ -23,7 +23,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** An acknowledged write is stored on W servers, even after crashes. After a membership change, at least one server must keep it. */
-final class ReplicasDurable implements Invariant {
+final class ReplicasDurable extends BundledInvariant {
     static final String NAME = "replicas-durable";
 
     /** The last incarnation of each server that recovered its disk; the next one should have the same data. */
@@ -129,7 +129,7 @@ final class ReplicasDurable implements Invariant {
 
                 String message = count(write, holders(write));
                 if (message != null) {
-                    return "after " + node + " restarted, " + message;
+                    return violated("lost-in-restart", "after " + node + " restarted, " + message);
                 }
             }
         }
@@ -194,7 +194,9 @@ final class ReplicasDurable implements Invariant {
     private @Nullable String count(Write write, List<NodeId> holders) {
         return holders.size() >= write.needed
                 ? null
-                : describe(write) + ", but should be on " + Counted.of(write.needed, "server");
+                : violated(
+                        "too-few-replicas",
+                        describe(write) + ", but should be on " + Counted.of(write.needed, "server"));
     }
 
     private String describe(Write write) {

@@ -168,7 +168,7 @@ final class DynamoKvCluster implements Cluster, ClusterHooks {
         String stuck = Differences.stuckAfterWipes(recorder.up());
         return stuck == null
                 ? Differences.between(compared, recorder.up().keySet(), administrator.epoch())
-                : List.of(new Disagreement(null, stuck));
+                : List.of(new Disagreement(null, stuck).ofKind("stuck-after-wipes"));
     }
 
     /** Returns true until the server has delivered its hints, and the other members have fetched its keys. */

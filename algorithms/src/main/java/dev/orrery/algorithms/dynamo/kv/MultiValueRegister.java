@@ -109,10 +109,11 @@ public final class MultiValueRegister implements WorkloadProvider, WorkloadHooks
                     Operation write = writes.get(written(read, value));
                     if (write == null || write.invokedAt() > read.completedAt()) {
                         return CheckResult.fail(
-                                NAME,
-                                read.client() + " read " + value + " from key " + read.key()
-                                        + ", but no client had written it to that key",
-                                List.of(read.index()));
+                                        NAME,
+                                        read.client() + " read " + value + " from key " + read.key()
+                                                + ", but no client had written it to that key",
+                                        List.of(read.index()))
+                                .ofKind(NAME);
                     }
                 }
             }

@@ -98,10 +98,12 @@ public final class BoundedBypass implements HistoryCheck {
 
     private CheckResult tooMany(Operation waiting, Operation last) {
         return CheckResult.fail(
-                NAME,
-                waiting.client() + " requested the lock at " + Durations.format(waiting.invokedAt()) + ", and by "
-                        + Durations.format(last.completedAt()) + " it had been overtaken by " + (bound + 1)
-                        + " later requests; " + bound + " allowed",
-                List.of(waiting.index(), last.index()));
+                        NAME,
+                        waiting.client() + " requested the lock at " + Durations.format(waiting.invokedAt())
+                                + ", and by "
+                                + Durations.format(last.completedAt()) + " it had been overtaken by " + (bound + 1)
+                                + " later requests; " + bound + " allowed",
+                        List.of(waiting.index(), last.index()))
+                .ofKind(NAME);
     }
 }

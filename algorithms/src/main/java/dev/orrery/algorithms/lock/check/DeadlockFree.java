@@ -210,12 +210,13 @@ public final class DeadlockFree implements HistoryCheck {
     /** Returns the violation. Its first operation dates it, so that is the request at which the bound was exceeded. */
     private CheckResult stall(History history, long at, int late) {
         return CheckResult.fail(
-                NAME,
-                "no client acquired the lock from " + Durations.format(since) + ", when "
-                        + history.get(waiting).client() + " requested it, to " + Durations.format(at)
-                        + ", which is longer than the " + Durations.format(patience) + " allowed, after "
-                        + Counted.of(entries, "acquisition") + lastFault(history),
-                late == waiting ? List.of(waiting) : List.of(late, waiting));
+                        NAME,
+                        "no client acquired the lock from " + Durations.format(since) + ", when "
+                                + history.get(waiting).client() + " requested it, to " + Durations.format(at)
+                                + ", which is longer than the " + Durations.format(patience) + " allowed, after "
+                                + Counted.of(entries, "acquisition") + lastFault(history),
+                        late == waiting ? List.of(waiting) : List.of(late, waiting))
+                .ofKind(NAME);
     }
 
     /** Describes the last fault that began before the stall, which often is its cause. */

@@ -46,6 +46,7 @@ public final class LockHistoryCheck implements HistoryCheck {
                 ? describe(explanation, lock, history)
                 : result.message();
         return new CheckResult(NAME, result.outcome(), message, result.event(), lock.originals(result.operations()))
+                .ofKind(result.kind())
                 .notExercisedIf(hasNothingToCompare(history), "only one client requested the lock");
     }
 

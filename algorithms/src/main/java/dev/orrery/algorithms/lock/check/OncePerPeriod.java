@@ -159,9 +159,10 @@ public final class OncePerPeriod implements HistoryCheck {
                 .map(run -> run.client() + " at " + Durations.format(run.completedAt() / 1_000_000 * 1_000_000))
                 .toList();
         return CheckResult.fail(
-                NAME,
-                "the job that was due at " + Durations.format(dueAt) + " ran " + ran.size() + " times: on "
-                        + String.join(", on ", starts),
-                List.of(ran.get(1).index(), ran.get(0).index()));
+                        NAME,
+                        "the job that was due at " + Durations.format(dueAt) + " ran " + ran.size() + " times: on "
+                                + String.join(", on ", starts),
+                        List.of(ran.get(1).index(), ran.get(0).index()))
+                .ofKind(NAME);
     }
 }

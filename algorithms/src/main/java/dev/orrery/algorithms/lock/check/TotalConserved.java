@@ -40,10 +40,11 @@ public final class TotalConserved implements HistoryCheck {
                     .sum();
             if (found != total) {
                 return CheckResult.fail(
-                        NAME,
-                        operation.client() + " found " + found + " in total across all accounts, " + balances + ", not "
-                                + total,
-                        List.of(operation.index()));
+                                NAME,
+                                operation.client() + " found " + found + " in total across all accounts, " + balances
+                                        + ", not " + total,
+                                List.of(operation.index()))
+                        .ofKind(NAME);
             }
         }
         return transfers == 0

@@ -7,6 +7,7 @@ import dev.orrery.algorithms.lock.resource.ResourceMessage.CellsWritten;
 import dev.orrery.algorithms.lock.resource.ResourceMessage.ReadCells;
 import dev.orrery.algorithms.lock.resource.ResourceMessage.WriteCells;
 import dev.orrery.algorithms.lock.resource.ResourceMessage.WriteCells.Change;
+import dev.orrery.sim.check.BundledInvariant.Flaw;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.node.NodeId;
@@ -47,7 +48,7 @@ public final class Resource implements Process {
     private long highest;
     private long writes;
     private long refused;
-    private @Nullable String lostUpdate;
+    private @Nullable Flaw lostUpdate;
 
     /** A write of one cell. */
     private record LatestWrite(NodeId writer, long section, long fence, long value) {}
@@ -140,17 +141,22 @@ public final class Resource implements Process {
     }
 
     /** Describes a lost update. The late write is that of the section with the older lock. */
-    private String lostUpdate(long basedOn, LatestWrite first, LatestWrite second) {
+    private Flaw lostUpdate(long basedOn, LatestWrite first, LatestWrite second) {
         boolean isFirstLate = first.fence() == second.fence()
                 ? readers.getOrDefault(first.section(), 0) < readers.getOrDefault(second.section(), 0)
                 : first.fence() < second.fence();
         return isFirstLate
-                ? first.writer() + " wrote too late: " + first.value() + fence(first) + ", after " + second.writer()
-                        + " had read " + basedOn + fence(second) + "; " + second.writer() + " then wrote "
-                        + second.value() + " over it"
-                : second.writer() + " wrote too late: it had read " + basedOn + " and wrote " + second.value()
-                        + fence(second) + ", but " + first.writer() + " had meanwhile written " + first.value()
-                        + fence(first);
+                ? new Flaw(
+                        "late-write-overwritten",
+                        first.writer() + " wrote too late: " + first.value() + fence(first) + ", after "
+                                + second.writer()
+                                + " had read " + basedOn + fence(second) + "; " + second.writer() + " then wrote "
+                                + second.value() + " over it")
+                : new Flaw(
+                        "late-write-overwrites",
+                        second.writer() + " wrote too late: it had read " + basedOn + " and wrote " + second.value()
+                                + fence(second) + ", but " + first.writer() + " had meanwhile written " + first.value()
+                                + fence(first));
     }
 
     private static String fence(LatestWrite write) {
@@ -168,7 +174,7 @@ public final class Resource implements Process {
     }
 
     /** Describes the first lost update, or null. */
-    public @Nullable String lostUpdate() {
+    public @Nullable Flaw lostUpdate() {
         return lostUpdate;
     }
 }

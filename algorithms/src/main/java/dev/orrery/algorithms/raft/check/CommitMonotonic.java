@@ -26,11 +26,15 @@ final class CommitMonotonic extends RaftInvariant<CommitMonotonic.Memory> {
     String check(NodeId node, RaftState server, Memory memory) {
         long commitIndex = server.commitIndex();
         if (commitIndex < memory.commitIndex) {
-            return node + "'s commit index decreased from " + memory.commitIndex + " to " + commitIndex;
+            return violated(
+                    "commit-index-decreased",
+                    node + "'s commit index decreased from " + memory.commitIndex + " to " + commitIndex);
         }
         if (commitIndex > server.log().lastIndex()) {
-            return node + "'s commit index " + commitIndex + " is beyond the end of its log, at index "
-                    + server.log().lastIndex();
+            return violated(
+                    "commit-beyond-log",
+                    node + "'s commit index " + commitIndex + " is beyond the end of its log, at index "
+                            + server.log().lastIndex());
         }
         changes += commitIndex > memory.commitIndex ? 1 : 0;
         memory.commitIndex = commitIndex;

@@ -99,8 +99,10 @@ final class LeaderCompleteness extends RaftInvariant<LeaderCompleteness.Memory> 
         String without = electable.without(committed.index, committed.entryTerm);
         return without == null
                 ? null
-                : without + " without the entry of term " + committed.entryTerm + " at index " + committed.index
-                        + ", which " + committed.leader + " committed in term " + committed.term;
+                : violated(
+                        "electable-without-entry",
+                        without + " without the entry of term " + committed.entryTerm + " at index " + committed.index
+                                + ", which " + committed.leader + " committed in term " + committed.term);
     }
 
     private @Nullable String checkElected(NodeId node, RaftState server) {
@@ -137,13 +139,15 @@ final class LeaderCompleteness extends RaftInvariant<LeaderCompleteness.Memory> 
         if (server.log().matches(committed.index, committed.entryTerm)) {
             return null;
         }
-        return node + " is the leader of term " + server.currentTerm() + " but lacks the entry of term "
-                + committed.entryTerm
-                + " at index " + committed.index + ", which " + committed.leader + " committed in term "
-                + committed.term + "; "
-                + (committed.index > server.log().lastIndex()
-                        ? "its log ends at index " + server.log().lastIndex()
-                        : "it has one of term " + server.log().term(committed.index) + " there");
+        return violated(
+                "leader-without-entry",
+                node + " is the leader of term " + server.currentTerm() + " but lacks the entry of term "
+                        + committed.entryTerm
+                        + " at index " + committed.index + ", which " + committed.leader + " committed in term "
+                        + committed.term + "; "
+                        + (committed.index > server.log().lastIndex()
+                                ? "its log ends at index " + server.log().lastIndex()
+                                : "it has one of term " + server.log().term(committed.index) + " there"));
     }
 
     @Override

@@ -74,14 +74,19 @@ final class LogMatching extends RaftInvariant<LogMatching.Reader> {
         }
         compared++;
         if (other.entry != entry && !other.entry.equals(entry)) {
-            return node + " and " + other.server + " both have an entry of term " + entry.term() + " at index " + index
-                    + ", but it is " + entry.content() + " on " + node + " and " + other.entry.content() + " on "
-                    + other.server;
+            return violated(
+                    "different-entry",
+                    node + " and " + other.server + " both have an entry of term " + entry.term() + " at index " + index
+                            + ", but it is " + entry.content() + " on " + node + " and " + other.entry.content()
+                            + " on "
+                            + other.server);
         }
         if (other.prevTerm != prevTerm) {
-            return node + " and " + other.server + " both have an entry of term " + entry.term() + " at index " + index
-                    + ", but the entry before it is of term " + prevTerm + " on " + node + " and of term "
-                    + other.prevTerm + " on " + other.server;
+            return violated(
+                    "different-predecessor",
+                    node + " and " + other.server + " both have an entry of term " + entry.term() + " at index " + index
+                            + ", but the entry before it is of term " + prevTerm + " on " + node + " and of term "
+                            + other.prevTerm + " on " + other.server);
         }
         return null;
     }

@@ -57,7 +57,9 @@ final class OneVotePerTerm extends RaftInvariant<OneVotePerTerm.Memory> {
         }
         return Objects.equals(candidate, memory.candidate)
                 ? null
-                : node + " voted twice in term " + term + ": for " + memory.candidate + " and for " + candidate;
+                : violated(
+                        "voted-twice",
+                        node + " voted twice in term " + term + ": for " + memory.candidate + " and for " + candidate);
     }
 
     private @Nullable String checkRecovered(NodeId node, RaftState server, Memory memory) {
@@ -68,9 +70,12 @@ final class OneVotePerTerm extends RaftInvariant<OneVotePerTerm.Memory> {
         NodeId votedFor = server.votedFor();
         return memory.candidate.equals(votedFor)
                 ? null
-                : node + " restarted in term " + memory.term + " with "
-                        + (votedFor == null ? "no vote" : "a vote for " + votedFor) + ", although it had granted "
-                        + memory.candidate + " its vote";
+                : violated(
+                        votedFor == null ? "vote-forgotten" : "vote-changed",
+                        node + " restarted in term " + memory.term + " with "
+                                + (votedFor == null ? "no vote" : "a vote for " + votedFor)
+                                + ", although it had granted "
+                                + memory.candidate + " its vote");
     }
 
     @Override

@@ -59,8 +59,10 @@ final class StateMachineSafety extends RaftInvariant<StateMachineSafety.Memory> 
         // Entries that a snapshot replaces were checked with it.
         memory.lastApplied = Math.max(memory.lastApplied, server.log().firstIndex() - 1);
         if (server.lastApplied() < memory.lastApplied) {
-            return node + " had applied everything up to index " + memory.lastApplied + ", but went back to "
-                    + server.lastApplied() + ", so it applies the later entries twice";
+            return violated(
+                    "applied-twice",
+                    node + " had applied everything up to index " + memory.lastApplied + ", but went back to "
+                            + server.lastApplied() + ", so it applies the later entries twice");
         }
         while (memory.lastApplied < server.lastApplied()) {
             long index = ++memory.lastApplied;
@@ -80,14 +82,18 @@ final class StateMachineSafety extends RaftInvariant<StateMachineSafety.Memory> 
         long index = snapshot.lastIncludedIndex();
         Taken first = taken.putIfAbsent(index, new Taken(snapshot, node));
         if (first != null && first.snapshot().checksum() != snapshot.checksum()) {
-            return node + " has a snapshot of index " + index + " that differs from " + first.server() + "'s";
+            return violated(
+                    "different-snapshot",
+                    node + " has a snapshot of index " + index + " that differs from " + first.server() + "'s");
         }
         if (index <= applied.size()) {
             Entry last = applied.get((int) index - 1);
             if (last.term() != snapshot.lastIncludedTerm()) {
-                return node + " has a snapshot that ends with an entry of term " + snapshot.lastIncludedTerm()
-                        + " at index " + index + ", where " + appliedBy.get((int) index - 1) + " had applied "
-                        + inWords(last);
+                return violated(
+                        "snapshot-contradicts-log",
+                        node + " has a snapshot that ends with an entry of term " + snapshot.lastIncludedTerm()
+                                + " at index " + index + ", where " + appliedBy.get((int) index - 1) + " had applied "
+                                + inWords(last));
             }
         }
         return null;
@@ -106,8 +112,10 @@ final class StateMachineSafety extends RaftInvariant<StateMachineSafety.Memory> 
         if (first == entry || first.equals(entry)) {
             return null;
         }
-        return node + " applied " + inWords(entry) + " at index " + index + ", where " + appliedBy.get((int) index - 1)
-                + " had applied " + inWords(first);
+        return violated(
+                "different-entry",
+                node + " applied " + inWords(entry) + " at index " + index + ", where " + appliedBy.get((int) index - 1)
+                        + " had applied " + inWords(first));
     }
 
     private static String inWords(Entry entry) {

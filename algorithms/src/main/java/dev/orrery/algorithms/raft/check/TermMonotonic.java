@@ -45,14 +45,17 @@ final class TermMonotonic extends RaftInvariant<TermMonotonic.Memory> {
             memory.recovered = true;
             restarts += memory.announcedTerm > 0 ? 1 : 0;
             if (term < memory.announcedTerm) {
-                return node + " restarted in term " + term + ", although it had sent messages in term "
-                        + memory.announcedTerm + (term == 0 && server.lastIndex() == 0 ? EMPTY_DISK : "");
+                boolean isEmpty = term == 0 && server.lastIndex() == 0;
+                return violated(
+                        isEmpty ? "empty-disk" : "term-forgotten",
+                        node + " restarted in term " + term + ", although it had sent messages in term "
+                                + memory.announcedTerm + (isEmpty ? EMPTY_DISK : ""));
             }
             // Recovering a term from the disk does not increase it.
             memory.currentTerm = Math.min(memory.currentTerm, term);
         }
         if (term < memory.currentTerm) {
-            return node + " went back from term " + memory.currentTerm + " to term " + term;
+            return violated("term-decreased", node + " went back from term " + memory.currentTerm + " to term " + term);
         }
         changes += term > memory.currentTerm ? 1 : 0;
         memory.currentTerm = term;

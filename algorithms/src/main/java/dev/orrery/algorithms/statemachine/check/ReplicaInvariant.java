@@ -1,7 +1,7 @@
 package dev.orrery.algorithms.statemachine.check;
 
 import dev.orrery.algorithms.statemachine.Replica;
-import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.Collections;
@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** An invariant that compares replicas with each other from time to time, not after each event. */
-abstract class ReplicaInvariant implements Invariant {
+abstract class ReplicaInvariant extends BundledInvariant {
     private final String name;
     private final Map<NodeId, Replica> up = new TreeMap<>();
 

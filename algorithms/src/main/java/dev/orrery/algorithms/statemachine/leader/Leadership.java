@@ -174,9 +174,10 @@ public final class Leadership implements Observer {
                 long since = isCatchingUp(gap, applied) ? Math.max(gap.changedAt, lacking) : lacking;
                 if (isIdle || commitTimes.committedBy(highestCommit) - since > MAX_LAG_NANOS) {
                     laggards.add(new Disagreement(
-                            null,
-                            node + " has applied " + applied + " of " + highestCommit + " committed entries",
-                            since));
+                                    null,
+                                    node + " has applied " + applied + " of " + highestCommit + " committed entries",
+                                    since)
+                            .ofKind("lagging-replica"));
                 }
             }
         });

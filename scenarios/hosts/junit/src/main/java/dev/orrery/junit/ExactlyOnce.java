@@ -100,9 +100,10 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
         }
         if (!unknown.isEmpty()) {
             return CheckResult.fail(
-                    NAME,
-                    "the lists have elements that no client added: " + OperationText.list(unknown),
-                    indices(reads.values()));
+                            NAME,
+                            "the lists have elements that no client added: " + OperationText.list(unknown),
+                            indices(reads.values()))
+                    .ofKind("unknown-element");
         }
         return checked == 0
                 ? CheckResult.inconclusive(
@@ -139,14 +140,20 @@ record ExactlyOnce(List<String> lists) implements HistoryCheck {
                     return (count == 0 ? "not" : Counted.times(count)) + " in " + list;
                 })
                 .collect(Collectors.joining(", "));
+        List<Long> found = counts.values().stream()
+                .map(list -> list.getOrDefault(String.valueOf(first.input()), 0L))
+                .toList();
+        boolean isDuplicate = found.stream().anyMatch(count -> count > 1);
+        boolean isLost = found.stream().allMatch(count -> count == 0);
         List<Operation> involved = new ArrayList<>(List.of(first));
         involved.addAll(reads.values());
         return CheckResult.fail(
-                NAME,
-                first.input() + " is " + places + "; " + OperationText.nameAndClient(first) + " was "
-                        + (first.outcome() == Outcome.OK ? "" : "not ") + "acknowledged"
-                        + (wrong.size() == 1 ? "" : "; " + (wrong.size() - 1) + " more numbers are wrong"),
-                indices(involved));
+                        NAME,
+                        first.input() + " is " + places + "; " + OperationText.nameAndClient(first) + " was "
+                                + (first.outcome() == Outcome.OK ? "" : "not ") + "acknowledged"
+                                + (wrong.size() == 1 ? "" : "; " + (wrong.size() - 1) + " more numbers are wrong"),
+                        indices(involved))
+                .ofKind(isDuplicate ? "duplicate-element" : isLost ? "lost-element" : "partial-add");
     }
 
     private static List<Integer> indices(Collection<Operation> operations) {

@@ -100,7 +100,7 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
                 reads++;
                 Operation first = firstReads.computeIfAbsent(String.valueOf(read.key()), key -> read);
                 if (!content(first).equals(content(read))) {
-                    return violation(read.key() + " still changes", first, read);
+                    return violation("still-changes", read.key() + " still changes", first, read);
                 }
             }
         }
@@ -111,7 +111,7 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
                 return CheckResult.inconclusive(NAME, "no read of " + copy + " got a response");
             }
             if (before != null && !content(before).equals(content(read))) {
-                return violation(before.key() + " and " + copy + " differ", before, read);
+                return violation("replicas-differ", before.key() + " and " + copy + " differ", before, read);
             }
             before = read;
         }
@@ -126,11 +126,12 @@ record QuietAndEqual(List<String> copies) implements HistoryCheck {
                 : Map.of(String.valueOf(read.output()), 1L);
     }
 
-    private static CheckResult violation(String symptom, Operation one, Operation other) {
+    private static CheckResult violation(String kind, String symptom, Operation one, Operation other) {
         return CheckResult.fail(
-                NAME,
-                symptom + " a minute after the last fault and the last add: " + difference(one, other),
-                List.of(one.index(), other.index()));
+                        NAME,
+                        symptom + " a minute after the last fault and the last add: " + difference(one, other),
+                        List.of(one.index(), other.index()))
+                .ofKind(kind);
     }
 
     private static String difference(Operation one, Operation other) {

@@ -80,7 +80,8 @@ final class ServiceVerdicts {
                 failed.operations(),
                 failed.certificate(),
                 null,
-                failed.step());
+                failed.step(),
+                failed.kind());
     }
 
     /** Returns the verdict on a failure, with the result of the same seed without faults. */

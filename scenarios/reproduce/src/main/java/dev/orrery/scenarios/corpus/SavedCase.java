@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>
  * # check: leader-completeness
- * # signature: &lt;node&gt; leads term &lt;n&gt; without the entry of term &lt;n&gt; at index &lt;n&gt;
+ * # signature: leader-without-entry
  * # digest: 0x1A2B3C4D5E6F7081 (81 events, orrery 0.1.0)
  * name: raft-vote-without-log-check-shrunk
  * …

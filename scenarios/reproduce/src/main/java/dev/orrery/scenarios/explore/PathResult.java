@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -173,12 +174,13 @@ final class PathResult {
     private List<CheckVerdict> checks(Scenario scenario) {
         List<CheckVerdict> checks = new ArrayList<>();
         checks.add(new CheckVerdict(
-                violated.invariant(),
-                Verdict.FAIL,
-                violated.message(),
-                replay.digest().events(),
-                replay.now(),
-                List.of()));
+                        violated.invariant(),
+                        Verdict.FAIL,
+                        violated.message(),
+                        replay.digest().events(),
+                        replay.now(),
+                        List.of())
+                .ofKind(Objects.requireNonNull(replay.violation()).kind()));
         for (Check check : scenario.checks()) {
             if (check.name().equals(violated.invariant())) {
                 continue;

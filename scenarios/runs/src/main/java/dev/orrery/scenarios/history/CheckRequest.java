@@ -186,14 +186,15 @@ public record CheckRequest(
                     initial == null && HistoryChecker.withInitialValues().contains(checker.model());
             Optional<String> advice = mayBegin ? InitialValueHint.advice(history, result) : Optional.empty();
             return new CheckVerdict(
-                    result.name(),
-                    Verdict.of(result.outcome()),
-                    result.message() + advice.map(text -> "\n" + text).orElse(""),
-                    null,
-                    null,
-                    result.operations(),
-                    result.certificate(),
-                    result.notExercised());
+                            result.name(),
+                            Verdict.of(result.outcome()),
+                            result.message() + advice.map(text -> "\n" + text).orElse(""),
+                            null,
+                            null,
+                            result.operations(),
+                            result.certificate(),
+                            result.notExercised())
+                    .ofKind(result.kind());
         } catch (IllegalArgumentException unknown) {
             throw new UsageException(
                     "this history does not fit the model " + checker.model() + ": "

@@ -42,6 +42,7 @@ record CheckWithTies(HistoryCheck exact) implements HistoryCheck {
                         tied.event(),
                         tied.operations(),
                         tied.certificate(),
-                        tied.notExercised());
+                        tied.notExercised(),
+                        tied.kind());
     }
 }

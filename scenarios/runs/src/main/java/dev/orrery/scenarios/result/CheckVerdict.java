@@ -3,6 +3,7 @@ package dev.orrery.scenarios.result;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import dev.orrery.sim.check.ViolationKind;
 import dev.orrery.sim.check.certificate.Certificate;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.history.ControlCharacters;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param certificate the proof that the history is linearizable, or that it is not; null for all other checks
  * @param notExercised the reason why the run did not exercise the check; null if it did. A check that the scenario lists is then inconclusive
  * @param step the step that shows the violation, as explanations, traces and the viewer number it; null if it is unknown
+ * @param kind the kind of the violation; null if only the message describes it, or if the verdict was read from a file
  */
 @API(status = STABLE, since = "0.3.0")
 public record CheckVerdict(
@@ -35,7 +37,8 @@ public record CheckVerdict(
         List<Integer> operations,
         @Nullable Certificate certificate,
         @Nullable String notExercised,
-        @Nullable Long step) {
+        @Nullable Long step,
+        @Nullable ViolationKind kind) {
 
     /** Copies the list. Escapes control characters and hides the queries of URLs in the message, which may come from a user's system. */
     @API(status = INTERNAL)
@@ -69,7 +72,13 @@ public record CheckVerdict(
     /** Returns this verdict with the step that shows its violation. */
     @API(status = INTERNAL)
     public CheckVerdict inStep(@Nullable Long number) {
-        return new CheckVerdict(name, verdict, message, event, at, operations, certificate, notExercised, number);
+        return new CheckVerdict(name, verdict, message, event, at, operations, certificate, notExercised, number, kind);
+    }
+
+    /** Returns this verdict with a kind of violation. */
+    @API(status = INTERNAL)
+    public CheckVerdict ofKind(@Nullable ViolationKind kind) {
+        return new CheckVerdict(name, verdict, message, event, at, operations, certificate, notExercised, step, kind);
     }
 
     /** Creates a verdict without a step. */
@@ -83,7 +92,7 @@ public record CheckVerdict(
             List<Integer> operations,
             @Nullable Certificate certificate,
             @Nullable String notExercised) {
-        this(name, verdict, message, event, at, operations, certificate, notExercised, null);
+        this(name, verdict, message, event, at, operations, certificate, notExercised, null, null);
     }
 
     /** Creates the verdict of a check that was exercised. */

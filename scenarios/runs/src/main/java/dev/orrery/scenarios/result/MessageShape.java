@@ -1,7 +1,6 @@
 package dev.orrery.scenarios.result;
 
 import dev.orrery.sim.BrokenInvariant;
-import dev.orrery.sim.check.transaction.isolation.Anomaly;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -10,15 +9,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Removes from a message all details that differ between runs, so that equal failures can be grouped. Only the first
+ * The shape of a message that names no kind of violation, such as a message from your own check or the output of a program. It omits
+ * all details that differ between runs, so that equal failures can be grouped. Only the first
  * clause is kept, up to a semicolon, a line end or a reason that begins with "since" or "because", as the rest is
  * evidence. Names of nodes become {@code <node>}, times {@code <time>}, other numbers and lists {@code <n>}, and quoted text
  * {@code <text>}. An enumeration of these is reduced to one of them, and the contents of brackets are removed.
- * An exception is reduced to its class and its method.
  */
 final class MessageShape {
-    private static final Pattern FIRST_CLAUSE =
-            Pattern.compile("([;\\n\\r]|, since |, most recently|, the last of them |,? because ).*", Pattern.DOTALL);
+    private static final Pattern FIRST_CLAUSE = Pattern.compile("([;\\n\\r]|, since |,? because ).*", Pattern.DOTALL);
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
     /** A word that ends in digits, such as the default names of nodes and clients. */
     private static final Pattern NUMBERED_NAME = Pattern.compile("\\b\\p{Alpha}[\\p{Alpha}_-]*[0-9]+\\b");
@@ -27,33 +25,16 @@ final class MessageShape {
     private static final Pattern NUMBER =
             Pattern.compile("(?<![\\w.])-?(0x[0-9A-Fa-f]+|[0-9]+([.,][0-9]+)*)(?![\\p{Alpha}])");
     private static final Pattern ROW =
-            Pattern.compile("(<node>|<time>|<n>|<text>)((, and |, or |, | and | or )\\1)++(?! both)( more\\b)?");
-
-    /** Words about how long a failure lasted, which a smaller run need not repeat. */
-    private static final Pattern ASIDE = Pattern.compile(" \\([^()<>]*\\)(?=, which)| from <time> on(?:wards)?\\b");
+            Pattern.compile("(<node>|<time>|<n>|<text>)((, and |, or |, | and | or )\\1)++( more\\b)?");
 
     /** The innermost brackets of a list, a map or a record, whose contents are values. */
     private static final Pattern CONTENTS = Pattern.compile("\\[[^\\[\\]{}]*]|\\{[^\\[\\]{}]*}");
 
     private static final Pattern CONSTANT = Pattern.compile("\\b(nil|null|true|false)\\b");
 
-    /** A stack frame, with its class and method. The number of a lambda or an anonymous class changes with unrelated edits. */
-    private static final Pattern FRAME = Pattern.compile(", (?:at|called from) (?:\\S*/)?([^\\s(]+)\\([^()]*\\)");
-
     /** A line that begins with the class of an exception. */
     private static final Pattern THROWN =
             Pattern.compile("^(?:\\p{Lower}\\w*\\.)+\\p{Upper}[\\w$]*(?=: |, at |$)", Pattern.MULTILINE);
-
-    /** The start of the message about an exception in a handler or a check, up to its class. */
-    private static final Pattern EXCEPTION = Pattern.compile(
-            "(?s)(?:the check threw |\\S+ threw an exception while handling .*?:\\n)([\\w.$]+)(?=: |, at |;|$)");
-
-    /** The requests that an outage after the heal affects. They depend on the load, whereas the reason that follows does not. */
-    private static final Pattern STALLED =
-            Pattern.compile("^no .*, which is longer than the <time> allowed after the heal at <time>");
-
-    /** The name with which a violation of isolation starts, such as {@code lost-update} or {@code phantoms (G2)}. */
-    private static final Pattern ANOMALY = Pattern.compile("((?:[a-z -]+ \\()?([\\w-]+)\\)?): ");
 
     private MessageShape() {}
 
@@ -63,14 +44,6 @@ final class MessageShape {
      * @param names the names of nodes that do not end in digits
      */
     static String of(String message, Collection<String> names) {
-        Matcher exception = EXCEPTION.matcher(message);
-        if (exception.lookingAt()) {
-            return ofException(exception.group(1), message.substring(exception.end()));
-        }
-        Matcher anomaly = ANOMALY.matcher(message);
-        if (anomaly.lookingAt() && Anomaly.named(anomaly.group(2)).isPresent()) {
-            return anomaly.group(1);
-        }
         String shape = withoutContents(FIRST_CLAUSE.matcher(message).replaceFirst(""));
         shape = QUOTED.matcher(shape).replaceAll("<text>");
         shape = known(names).matcher(shape).replaceAll("<node>");
@@ -78,20 +51,9 @@ final class MessageShape {
         shape = TIME.matcher(shape).replaceAll("<time>");
         shape = NUMBER.matcher(shape).replaceAll("<n>");
         shape = CONSTANT.matcher(shape).replaceAll("<n>");
-        shape = STALLED.matcher(shape).replaceFirst("requests did not recover after the heal");
-        shape = ASIDE.matcher(shape).replaceAll("");
         shape = ROW.matcher(shape).replaceAll("$1").strip();
         Matcher thrown = THROWN.matcher(message);
         return thrown.find() && !shape.contains(thrown.group()) ? shape + " " + thrown.group() : shape;
-    }
-
-    /** Returns an exception's class and methods. The place of a stack overflow is accidental. */
-    private static String ofException(String type, String description) {
-        String methods = FRAME.matcher(description)
-                .results()
-                .map(frame -> frame.group(1).replaceAll("lambda\\$|\\$\\d+", ""))
-                .collect(Collectors.joining(", called from "));
-        return methods.isEmpty() || type.equals("java.lang.StackOverflowError") ? type : type + " in " + methods;
     }
 
     private static String withoutContents(String text) {

@@ -3,6 +3,7 @@ package dev.orrery.scenarios.result;
 import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.RunResult.SystemFacts;
 import dev.orrery.scenarios.result.RunResult.Threshold;
+import dev.orrery.sim.check.ViolationKind;
 import dev.orrery.sim.check.certificate.Explanation;
 import dev.orrery.sim.service.ServiceHost;
 import java.util.ArrayList;
@@ -12,15 +13,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The signature by which failures are grouped and shrunk: the failed check and the shape of its message, without places
- * and times.
+ * The signature by which failures are grouped and shrunk: the failed check and the kind of its violation, without nodes and times.
  *
- * <p>For example the two messages <em>n5 leads term 17 without the entry of term 2 at index 1103, which n3 committed in
- * term 2; its log ends at index 803</em> and <em>n1 leads term 4 without the entry of term 3 at index 12, which n2
- * committed in term 3; it has one of term 2 there</em> have one signature.
+ * <p>A bundled check names its {@link ViolationKind}. For your own checks and for program output, the shape of the message is used instead.
+ * For example, <em>n1 has a balance of -5</em> and <em>n3 has a balance of -20</em> have one signature.
  *
  * @param check the name of the failed check or threshold, or {@value #CRASH}
- * @param shape the anomaly, or else the message as reduced by {@link MessageShape}
+ * @param shape the kind of the violation, or else the message as reduced by {@link MessageShape}
  */
 public record Signature(String check, String shape) implements Comparable<Signature> {
     /** The name in place of a check if an exception ended a run without a verdict. */
@@ -80,7 +79,15 @@ public record Signature(String check, String shape) implements Comparable<Signat
 
     /** Returns the signature of one check's verdict, which may also be inconclusive. */
     public static Signature of(CheckVerdict check, SystemFacts system) {
-        if (check.certificate() instanceof Explanation violation) {
+        ViolationKind kind = check.kind();
+        if (kind != null) {
+            return new Signature(
+                    check.name(),
+                    kind.reason().isEmpty()
+                            ? kind.name()
+                            : kind.name() + ": " + MessageShape.of(kind.reason(), names(system)));
+        } else if (check.certificate() instanceof Explanation violation) {
+            // A stored result has no kind, but its certificate has the anomaly.
             return new Signature(check.name(), violation.anomaly().code());
         }
         return new Signature(
@@ -128,9 +135,9 @@ public record Signature(String check, String shape) implements Comparable<Signat
         return byCheck != 0 ? byCheck : shape.compareTo(other.shape);
     }
 
-    /** Returns the signature as a text: {@code leader-completeness: <node> leads term <n> without …}. */
+    /** Returns the signature as a text: {@code leader-completeness: leader-without-entry}, or only the check if it has one kind. */
     @Override
     public String toString() {
-        return check + ": " + words();
+        return shape.equals(check) ? check : check + ": " + words();
     }
 }

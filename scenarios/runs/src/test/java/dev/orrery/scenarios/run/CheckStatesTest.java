@@ -2,6 +2,7 @@ package dev.orrery.scenarios.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.MetricKind;
@@ -176,6 +177,9 @@ final class CheckStatesTest {
         }
         RunResult result = Runs.run(Subject.of(scenario, ""), Seed.parse(seed), RunOptions.LEAN.keepGoing(true))
                 .result();
+        result.checks().stream()
+                .filter(check -> check.verdict() == Verdict.FAIL && ids.containsKey(check.name()))
+                .forEach(check -> assertNotNull(check.kind(), "the kind of " + check + " with seed " + seed));
         Map<String, String> states = new TreeMap<>();
         result.checks()
                 .forEach(check -> states.put(
@@ -199,6 +203,7 @@ final class CheckStatesTest {
                             .maker()
                             .check(id, 1_000));
             CheckResult result = check.check(history);
+            assertEquals(result.outcome() == CheckResult.Outcome.FAIL, result.kind() != null, "the kind of " + result);
             states.put(id, state(Verdict.of(result.outcome()), result.notExercised(), result.message()));
         }
         return states;

@@ -9,18 +9,18 @@ import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.sim.check.ViolationKind;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** A primary with copies loses confirmed writes, and does not if a majority has them. */
@@ -35,14 +35,13 @@ final class PrimaryCopyTest {
 
     @Test
     void lostCasHasTheSignatureOfALostWriteWithSeeds0To11() throws IOException {
-        Set<String> shapes = new TreeSet<>();
+        Set<ViolationKind> kinds = new LinkedHashSet<>();
         for (int seed = 0; seed < 12; seed++) {
             failure("copies-lost-writes", seed, "workload.mix={read: 2, write: 1, cas: 3}", "workload.keys=1")
                     .filter(check -> check.name().equals(LOST))
-                    .ifPresent(
-                            check -> shapes.add(Signature.shapeOfOutput(check.message(), List.of("n1", "n2", "n3"))));
+                    .ifPresent(check -> kinds.add(check.kind()));
         }
-        assertEquals(1, shapes.size(), shapes::toString);
+        assertEquals(Set.of(new ViolationKind("discarded-write")), kinds);
     }
 
     @Test

@@ -86,7 +86,8 @@ public final class DrainCheck implements HistoryCheck {
                     result.event(),
                     List.of(),
                     null,
-                    result.notExercised());
+                    result.notExercised(),
+                    result.kind());
         }
         Explanation original = explanation.renumbered(expansion.originals::get);
         return CheckResult.fail(result.name(), ExplanationText.text(original, history), original);

@@ -70,7 +70,8 @@ public final class SequentialCheck implements HistoryCheck {
                         CheckResult.NO_EVENT,
                         List.of(),
                         linearizable.certificate(),
-                        linearizable.notExercised());
+                        linearizable.notExercised(),
+                        linearizable.kind());
             }
         }
         int answered = history.count(Outcome.OK);
@@ -94,7 +95,8 @@ public final class SequentialCheck implements HistoryCheck {
                                         + " have a legal order, but not in real time"),
                         history,
                         model)
-                : CheckResult.fail(NAME, search.explanation(), search.farthestStuck());
+                : CheckResult.fail(NAME, search.explanation(), search.farthestStuck())
+                        .ofKind(NAME);
     }
 
     /**

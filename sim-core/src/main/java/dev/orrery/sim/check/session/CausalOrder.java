@@ -208,6 +208,7 @@ final class CausalOrder {
             }
         }
         return new SessionOrderCheck.Violation(
+                "causal-cycle",
                 log.name(stuck.get(0))
                         + " read a value that was not written until after the read: the causal order has a cycle",
                 stuck);
@@ -256,6 +257,7 @@ final class CausalOrder {
         int reader = log.transactionOf(read);
         int writer = log.transactionOf(write);
         return new SessionOrderCheck.Violation(
+                "missed-cause",
                 log.keyPrefix(log.keyOf(read)) + log.name(reader) + " read " + ValueText.of(log.value(read))
                         + ", although the " + versions.verb() + " of " + ValueText.of(log.value(write)) + " by "
                         + log.name(writer) + " was in its causal past and " + versions.supersedes(),

@@ -102,7 +102,10 @@ public final class SessionCheck implements HistoryCheck {
             }
             if (violation.isPresent()) {
                 return CheckResult.fail(
-                        name(), violation.get().message(), violation.get().operations());
+                                name(),
+                                violation.get().message(),
+                                violation.get().operations())
+                        .ofKind(violation.get().kind());
             }
             return doubt != null
                     ? CheckResult.inconclusive(name(), doubt)

@@ -48,7 +48,7 @@ final class SessionOrderCheck {
             @Nullable Integer shown) {}
 
     /** A violation with its message, and the operations involved, the illegal one first. */
-    record Violation(String message, List<Integer> operations) {}
+    record Violation(String kind, String message, List<Integer> operations) {}
 
     /** The last read and the last write of a session on a key. */
     private static final class Last {
@@ -168,6 +168,7 @@ final class SessionOrderCheck {
         premises.remove(checked.text());
         words.addAll(known(cycle));
         return new Violation(
+                checked.text(),
                 log.keyPrefix(key(cycle))
                         + String.join("; but ", words)
                         + (premises.isEmpty() ? "" : "; this assumes " + String.join(" and ", premises)),

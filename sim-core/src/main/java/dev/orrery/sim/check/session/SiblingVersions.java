@@ -91,15 +91,18 @@ final class SiblingVersions extends RegisterVersions {
                     case MONOTONIC_WRITES, WRITES_FOLLOW_READS, CAUSAL -> false;
                 };
         if (isStale) {
-            return Optional.of(report(before, read, ", which is an older state"));
+            return Optional.of(report("older-state", before, read, ", which is an older state"));
         }
         return returned(read)
                 .filter(write -> returned(read)
                         .anyMatch(old -> guarantee == SessionGuarantee.MONOTONIC_WRITES
                                 ? wroteBefore(old, write)
                                 : guarantee == SessionGuarantee.WRITES_FOLLOW_READS && readBefore(old, write)))
-                .mapToObj(write ->
-                        report(write, read, ", so the write did not replace a value that its client already knew"))
+                .mapToObj(write -> report(
+                        "unreplaced-value",
+                        write,
+                        read,
+                        ", so the write did not replace a value that its client already knew"))
                 .findFirst();
     }
 
@@ -127,8 +130,9 @@ final class SiblingVersions extends RegisterVersions {
         return log().operation(log().transactionOf(micro)).process();
     }
 
-    private Violation report(int first, int read, String conclusion) {
+    private Violation report(String kind, int first, int read, String conclusion) {
         return new Violation(
+                kind,
                 log().keyPrefix(log().keyOf(read)) + describe(first) + ", and then " + describe(read) + conclusion,
                 List.of(log().transactionOf(read), log().transactionOf(first)));
     }

@@ -61,10 +61,12 @@ final class ThinAirReads {
         int reader = log.transactionOf(read);
         String found = log.keyPrefix(log.keyOf(read)) + log.name(reader) + " read " + ValueText.of(value);
         if (writes.isEmpty()) {
-            return Optional.of(new SessionOrderCheck.Violation(found + ", which no operation wrote", List.of(reader)));
+            return Optional.of(new SessionOrderCheck.Violation(
+                    "garbage-read", found + ", which no operation wrote", List.of(reader)));
         }
         int writer = log.transactionOf(writes.get(0));
         return Optional.of(new SessionOrderCheck.Violation(
+                log.hasFailed(writer) ? "aborted-read" : "future-read",
                 found
                         + (log.hasFailed(writer)
                                 ? ", which only " + log.name(writer) + " wrote, and that operation failed"

@@ -42,7 +42,8 @@ public final class BankTotals implements HistoryCheck {
         }
         List<Finding> found = findings.examples();
         if (!found.isEmpty()) {
-            return CheckResult.fail(NAME, found.get(0).message(), found.get(0).operations());
+            return CheckResult.fail(NAME, found.get(0).message(), found.get(0).operations())
+                    .ofKind(found.get(0).anomaly().text());
         }
         long reads = history.operations().stream()
                 .filter(operation -> operation.f().equals("read") && operation.outcome() == Outcome.OK)

@@ -93,7 +93,8 @@ public final class Deletes {
                 return pass;
             }
             if (linear.outcome() == CheckResult.Outcome.FAIL && isStrict) {
-                return CheckResult.fail(pass.name(), linear.message(), linear.operations());
+                return CheckResult.fail(pass.name(), linear.message(), linear.operations())
+                        .ofKind(linear.kind());
             }
         }
         CheckResult likely = check.apply(matched(this::latestDelete));

@@ -50,11 +50,12 @@ public final class InitializedRegisters implements HistoryCheck {
             for (RegisterStep step : steps(operation.output())) {
                 if (!step.writes() && step.value() == null) {
                     return CheckResult.fail(
-                            name(),
-                            name + " read " + ValueText.of(step.key())
-                                    + " as nil, although each register initially held " + initial
-                                    + ", and registers are never removed",
-                            List.of(operation.index()));
+                                    name(),
+                                    name + " read " + ValueText.of(step.key())
+                                            + " as nil, although each register initially held " + initial
+                                            + ", and registers are never removed",
+                                    List.of(operation.index()))
+                            .ofKind("register-removed");
                 }
             }
         }
@@ -66,7 +67,8 @@ public final class InitializedRegisters implements HistoryCheck {
                 result.event(),
                 result.operations(),
                 result.certificate(),
-                result.notExercised());
+                result.notExercised(),
+                result.kind());
     }
 
     private static List<RegisterStep> steps(@Nullable Object transaction) {

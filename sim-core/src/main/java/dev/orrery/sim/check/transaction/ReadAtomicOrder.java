@@ -83,10 +83,11 @@ final class ReadAtomicOrder {
                     + reasons.get(step.evidence()));
         }
         return CheckResult.fail(
-                name,
-                "no order of these transactions lets each read see all of a transaction or nothing\n"
-                        + String.join("\n", words),
-                List.copyOf(operations));
+                        name,
+                        "no order of these transactions lets each read see all of a transaction or nothing\n"
+                                + String.join("\n", words),
+                        List.copyOf(operations))
+                .ofKind("no-order");
     }
 
     /** Adds the order that the reads of a transaction require. Returns a violation if a read missed a write that it must see. */
@@ -122,10 +123,11 @@ final class ReadAtomicOrder {
                 }
                 if (write != NONE && (source == NONE || isMissing(micro, write))) {
                     return CheckResult.fail(
-                            name,
-                            log.name(reader) + " saw " + log.name(other) + ", but missed its "
-                                    + log.describeMicro(write) + ": " + log.describeMicro(micro),
-                            List.of(reader, other));
+                                    name,
+                                    log.name(reader) + " saw " + log.name(other) + ", but missed its "
+                                            + log.describeMicro(write) + ": " + log.describeMicro(micro),
+                                    List.of(reader, other))
+                            .ofKind("fractured-read");
                 }
                 if (write != NONE) {
                     edge(

@@ -62,11 +62,15 @@ final class SplitTransactions {
                 .within(budget)
                 .checkKnownReads(split, "no order of snapshots explains all reads");
         return new CheckResult(
-                name,
-                result.outcome(),
-                result.message(),
-                CheckResult.NO_EVENT,
-                result.operations().stream().map(originals::get).distinct().toList());
+                        name,
+                        result.outcome(),
+                        result.message(),
+                        CheckResult.NO_EVENT,
+                        result.operations().stream()
+                                .map(originals::get)
+                                .distinct()
+                                .toList())
+                .ofKind(result.kind());
     }
 
     /** Adds a transaction, unless it is empty; returns its index, or -1. */

@@ -109,10 +109,11 @@ final class StaleReads implements HistoryCheck {
         int reader = log.transactionOf(read);
         int writer = log.transactionOf(missed);
         return CheckResult.fail(
-                NAME,
-                log.name(reader) + " found a stale value, " + log.describeMicro(read) + ", although " + log.name(writer)
-                        + " had already committed " + log.describeMicro(missed),
-                List.of(reader, writer));
+                        NAME,
+                        log.name(reader) + " found a stale value, " + log.describeMicro(read) + ", although "
+                                + log.name(writer) + " had already committed " + log.describeMicro(missed),
+                        List.of(reader, writer))
+                .ofKind(NAME);
     }
 
     /** The confirmed writes of a key. */

@@ -114,7 +114,8 @@ public final class TransactionCheck implements HistoryCheck {
             Finding worst = clearest(against);
             return title == null
                     ? violation(analysis, findings, worst)
-                    : CheckResult.fail(name(), title + ": " + findings.evidence(worst), worst.operations());
+                    : CheckResult.fail(name(), title + ": " + findings.evidence(worst), worst.operations())
+                            .ofKind(findings.title(worst));
         }
         int answered = history.count(Outcome.OK);
         if (answered == 0) {
@@ -188,9 +189,11 @@ public final class TransactionCheck implements HistoryCheck {
 
     private CheckResult violation(TransactionAnalysis analysis, Findings findings, Finding worst) {
         return CheckResult.fail(
-                name(),
-                findings.titled(worst) + "\nall anomalies: " + analysis.countsInWords() + "; " + strongest(analysis),
-                worst.operations());
+                        name(),
+                        findings.title(worst) + ": " + findings.evidence(worst) + "\nall anomalies: "
+                                + analysis.countsInWords() + "; " + strongest(analysis),
+                        worst.operations())
+                .ofKind(findings.title(worst));
     }
 
     private static String strongest(TransactionAnalysis analysis) {

@@ -124,7 +124,8 @@ public final class VisibilityCheck implements HistoryCheck {
             TransactionAnalysis analysis = TransactionAnalysis.of(model, history, least);
             for (Finding finding : analysis.findings()) {
                 if (OF_READS.contains(finding.anomaly())) {
-                    return CheckResult.fail(name(), finding.message(), finding.operations());
+                    return CheckResult.fail(name(), finding.message(), finding.operations())
+                            .ofKind(finding.anomaly().text());
                 }
             }
             if (!analysis.doubts().isEmpty()) {

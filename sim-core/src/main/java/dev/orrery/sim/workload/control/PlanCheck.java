@@ -91,7 +91,8 @@ final class PlanCheck implements HistoryCheck {
             wasApplied = true;
             Violation broken = rule.broken(history, reads);
             if (broken != null) {
-                return CheckResult.fail(name, broken.message(), broken.operations());
+                return CheckResult.fail(name, broken.message(), broken.operations())
+                        .ofKind(name);
             }
         }
         return looks == 0

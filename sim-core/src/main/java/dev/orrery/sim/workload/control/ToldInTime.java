@@ -91,7 +91,8 @@ final class ToldInTime implements HistoryCheck {
         Delay worst =
                 delays.stream().max(Comparator.comparingLong(Delay::nanos)).orElse(null);
         if (worst != null && worst.nanos() > withinNanos) {
-            return CheckResult.fail(NAME, worst.toString(), worst.operations());
+            return CheckResult.fail(NAME, worst.toString(), worst.operations())
+                    .ofKind(worst.silent() == 0 ? "not-notified" : "told-unchanged");
         }
         for (Delay unfinished : delays.subList(told, delays.size())) {
             if (unfinished.nanos() > suspiciousNanos) {

@@ -33,10 +33,11 @@ final class EchoCheck implements HistoryCheck {
             answered++;
             if (!Objects.equals(operation.input(), operation.output())) {
                 return CheckResult.fail(
-                        name(),
-                        operation.client() + " sent '" + operation.input() + "', but received '" + operation.output()
-                                + "'",
-                        List.of(operation.index()));
+                                name(),
+                                operation.client() + " sent '" + operation.input() + "', but received '"
+                                        + operation.output() + "'",
+                                List.of(operation.index()))
+                        .ofKind(name());
             }
         }
         return answered == 0

@@ -123,7 +123,7 @@ final class CycleNameTest {
             Findings findings = model.findAnomalies(transactions.history(), SearchLimits.DEFAULT);
             List<String> messages = findings.examples().stream()
                     .filter(finding -> finding.anomaly() == anomaly)
-                    .map(findings::titled)
+                    .map(example -> findings.title(example) + ": " + findings.evidence(example))
                     .toList();
             assertEquals(1, messages.size(), messages::toString);
             String named = messages.get(0);

@@ -169,9 +169,9 @@ public final class ConfirmedData implements HistoryCheck {
                 Known expected = tree.before.remove(operation.index());
                 if (expected != null && expected.since.index() != operation.index() && showsBytes(operation)) {
                     reads++;
-                    String difference = difference(operation, expected);
+                    CheckResult difference = difference(operation, expected);
                     if (difference != null) {
-                        return CheckResult.fail(name, difference, List.of(operation.index(), expected.since.index()));
+                        return difference;
                     }
                 }
                 confirmations += completed(tree, operation, expected) ? 1 : 0;
@@ -298,11 +298,13 @@ public final class ConfirmedData implements HistoryCheck {
     }
 
     /** Describes the first confirmed bytes that a read did not find; null if it found all. */
-    private static @Nullable String difference(Operation read, Known expected) {
+    private @Nullable CheckResult difference(Operation read, Known expected) {
         if (read.output() instanceof Keyword error) {
             boolean isMissing = expected.contents.length() == 0
                     || expected.contents.range(0, ENDLESS).stream().anyMatch(part -> part.piece() != UNKNOWN);
-            return isMissing ? sentence(read, expected, "failed with " + error, "The file existed") : null;
+            return isMissing
+                    ? violation("lost-file", read, expected, "failed with " + error, "The file existed")
+                    : null;
         }
         Contents found = contents(read.output());
         long offset = number(read, 1);
@@ -311,7 +313,8 @@ public final class ConfirmedData implements HistoryCheck {
         for (Part part : expected.contents.range(offset, offset + bytes)) {
             List<Part> there = found.range(at, at + part.bytes());
             if (part.piece() != UNKNOWN && !isSame(part, there)) {
-                return sentence(
+                return violation(
+                        there.isEmpty() ? "truncated-file" : "changed-data",
                         read,
                         expected,
                         "found " + text(there) + " at byte " + (offset + at),
@@ -321,7 +324,8 @@ public final class ConfirmedData implements HistoryCheck {
         }
         return found.length() <= at
                 ? null
-                : sentence(
+                : violation(
+                        "extended-file",
                         read,
                         expected,
                         "found " + text(found.range(at, found.length())) + " at byte " + (offset + at),
@@ -356,10 +360,15 @@ public final class ConfirmedData implements HistoryCheck {
                 : parts.stream().allMatch(part -> part.piece() == null) ? "a hole" : Contents.describe(parts);
     }
 
-    private static String sentence(Operation read, Known expected, String found, String before) {
+    private CheckResult violation(String kind, Operation read, Known expected, String found, String before) {
         Operation by = expected.since;
-        return read.f() + " #" + read.index() + " by " + read.client() + " " + found + ". " + before + " in "
-                + expected.path + " when " + by.client() + (by.f().equals("close") ? " closed" : " synced")
-                + " it (" + by.f() + " #" + by.index() + "), and no operation has changed it since.";
+        return CheckResult.fail(
+                        name,
+                        read.f() + " #" + read.index() + " by " + read.client() + " " + found + ". " + before + " in "
+                                + expected.path + " when " + by.client()
+                                + (by.f().equals("close") ? " closed" : " synced")
+                                + " it (" + by.f() + " #" + by.index() + "), and no operation has changed it since.",
+                        List.of(read.index(), by.index()))
+                .ofKind(kind);
     }
 }

@@ -5,8 +5,8 @@ import dev.orrery.algorithms.file.BlockServer;
 import dev.orrery.algorithms.file.BlockStore;
 import dev.orrery.algorithms.file.Namespace;
 import dev.orrery.algorithms.file.check.FileSystemState.FileBlock;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.check.Counted;
-import dev.orrery.sim.check.Invariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.List;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A server that frees a copy of a block leaves enough others. Checked at once, since others may be lost for good reasons later. */
-final class CopiesKept implements Invariant {
+final class CopiesKept extends BundledInvariant {
     static final String NAME = "copies-kept";
 
     private final FileSystemState state = new FileSystemState();

@@ -2,7 +2,7 @@ package dev.orrery.algorithms.file.check;
 
 import dev.orrery.algorithms.file.BlockServer;
 import dev.orrery.algorithms.file.Namespace;
-import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** An invariant of the whole file system. It looks at all files and disks, so it does that rarely if there are many. */
-abstract class FileInvariant implements Invariant {
+abstract class FileInvariant extends BundledInvariant {
     /** The number of files, directories and copies of blocks for which the invariant is checked at each opportunity. */
     private static final int FEW = 1_000;
 

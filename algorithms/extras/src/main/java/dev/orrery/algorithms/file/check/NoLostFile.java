@@ -38,7 +38,7 @@ final class NoLostFile extends FileInvariant {
             return describe(lost);
         }
         if (state().hasLostAllMetadata()) {
-            return "all files are lost, because no metadata server has its disk any more";
+            return violated("lost-metadata", "all files are lost, because no metadata server has its disk any more");
         }
         hadData |= !blocks.isEmpty();
         evidence = switch (blocks.size()) {
@@ -57,12 +57,14 @@ final class NoLostFile extends FileInvariant {
         long files = lost.stream().map(FileBlock::path).distinct().count();
         long bytes = lost.stream().mapToLong(FileBlock::size).sum();
         List<String> reasons = state().losses(first.id());
-        return first.path() + " has lost its bytes from " + first.offset() + " to "
-                + (first.offset() + first.size() - 1) + ": "
-                + (reasons.isEmpty() ? "no server ever had them on disk" : String.join("; ", reasons))
-                + (lost.size() == 1
-                        ? ""
-                        : ". In total, " + Counted.of(files, "file") + " lost " + Counted.of(bytes, "byte"));
+        return violated(
+                reasons.isEmpty() ? "block-never-stored" : "lost-block",
+                first.path() + " has lost its bytes from " + first.offset() + " to "
+                        + (first.offset() + first.size() - 1) + ": "
+                        + (reasons.isEmpty() ? "no server ever had them on disk" : String.join("; ", reasons))
+                        + (lost.size() == 1
+                                ? ""
+                                : ". In total, " + Counted.of(files, "file") + " lost " + Counted.of(bytes, "byte")));
     }
 
     /** Copies on servers that were not healed do not count, since these may be gone for good. */

@@ -24,7 +24,7 @@ final class TreeShape extends FileInvariant {
     String check(Namespace names, Map<NodeId, BlockServer> disks) {
         size = names.size();
         hadNames |= size > 0;
-        return names.flaw();
+        return violated(names.flaw());
     }
 
     @Override

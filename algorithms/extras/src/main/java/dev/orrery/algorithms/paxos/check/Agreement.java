@@ -44,11 +44,16 @@ public final class Agreement extends PaxosInvariant {
         }
         learned++;
         if (chosen == null) {
-            return node + " has learned that " + value + " was chosen, but no value was chosen";
+            return violated(
+                    "unchosen-value-learned",
+                    node + " has learned that " + value + " was chosen, but no value was chosen");
         }
         return value.equals(chosen.value())
                 ? null
-                : node + " has learned that " + value + " was chosen, but " + chosen.value() + " was actually chosen";
+                : violated(
+                        "wrong-value-learned",
+                        node + " has learned that " + value + " was chosen, but " + chosen.value()
+                                + " was actually chosen");
     }
 
     private @Nullable String vote(NodeId acceptor, Proposal proposal, int quorum) {
@@ -61,9 +66,11 @@ public final class Agreement extends PaxosInvariant {
         }
         return Objects.equals(chosen.value(), proposal.value())
                 ? null
-                : "two values were chosen: " + chosen.value() + " by proposal " + chosen.ballot() + ", and "
-                        + proposal.value() + " by proposal " + proposal.ballot() + ", which " + acceptors
-                        + " have accepted";
+                : violated(
+                        "two-values-chosen",
+                        "two values were chosen: " + chosen.value() + " by proposal " + chosen.ballot() + ", and "
+                                + proposal.value() + " by proposal " + proposal.ballot() + ", which " + acceptors
+                                + " have accepted");
     }
 
     @Override

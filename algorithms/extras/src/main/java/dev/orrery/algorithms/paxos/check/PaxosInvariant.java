@@ -1,14 +1,14 @@
 package dev.orrery.algorithms.paxos.check;
 
 import dev.orrery.algorithms.paxos.PaxosState;
-import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.explore.Fingerprinted;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import org.jspecify.annotations.Nullable;
 
 /** An invariant of the agents of Paxos; all other processes are ignored. */
-abstract class PaxosInvariant implements Invariant, Fingerprinted {
+abstract class PaxosInvariant extends BundledInvariant implements Fingerprinted {
 
     /** Checks an agent after an event; returns the violation, or null. */
     abstract @Nullable String check(NodeId node, PaxosState state);

@@ -37,13 +37,20 @@ public final class PromiseMonotonic extends PaxosInvariant {
         }
         changes++;
         if (less(state.promised(), before.promised())) {
-            return node + " had promised " + before.promised() + ", but now has " + words(state.promised());
+            return violated(
+                    "promise-decreased",
+                    node + " had promised " + before.promised() + ", but now has " + words(state.promised()));
         }
         if (less(ballot(state), ballot(before))) {
-            return node + " had accepted proposal " + ballot(before) + ", but now has " + words(ballot(state));
+            return violated(
+                    "accepted-proposal-decreased",
+                    node + " had accepted proposal " + ballot(before) + ", but now has " + words(ballot(state)));
         }
         return less(state.promised(), ballot(state))
-                ? node + " has accepted proposal " + ballot(state) + ", but has only promised " + state.promised()
+                ? violated(
+                        "accepted-above-promise",
+                        node + " has accepted proposal " + ballot(state) + ", but has only promised "
+                                + state.promised())
                 : null;
     }
 

@@ -46,17 +46,19 @@ final class ConsensusCheck implements HistoryCheck {
         Operation other = other(history, first);
         if (other != null) {
             return CheckResult.fail(
-                    NAME,
-                    first.client() + " was told that " + chosen(first) + " was chosen, and " + other.client() + " that "
-                            + chosen(other) + " was",
-                    List.of(other.index(), first.index()));
+                            NAME,
+                            first.client() + " was told that " + chosen(first) + " was chosen, and " + other.client()
+                                    + " that " + chosen(other) + " was",
+                            List.of(other.index(), first.index()))
+                    .ofKind("two-values-chosen");
         }
         if (!wasProposed(history, first)) {
             return CheckResult.fail(
-                    NAME,
-                    first.client() + " was told that " + chosen(first)
-                            + " was chosen, which no client had proposed by then",
-                    List.of(first.index()));
+                            NAME,
+                            first.client() + " was told that " + chosen(first)
+                                    + " was chosen, which no client had proposed by then",
+                            List.of(first.index()))
+                    .ofKind("unproposed-value");
         }
         return CheckResult.pass(NAME, answers + " responses contain the same value, " + chosen(first));
     }

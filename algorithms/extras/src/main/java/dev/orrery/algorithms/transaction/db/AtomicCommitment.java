@@ -2,7 +2,7 @@ package dev.orrery.algorithms.transaction.db;
 
 import dev.orrery.algorithms.transaction.Outcomes;
 import dev.orrery.algorithms.transaction.lock.TransactionId;
-import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the outcomes of each transaction on all servers. */
-final class AtomicCommitment implements Invariant {
+final class AtomicCommitment extends BundledInvariant {
     private final Map<TransactionId, Outcome> first = new TreeMap<>();
     private final NewEntries entries = new NewEntries();
     private boolean hasCompared;
@@ -49,8 +49,11 @@ final class AtomicCommitment implements Invariant {
         hasCompared |= other != null;
         return other == null || other.isCommitted() == outcome.isCommitted()
                 ? null
-                : node + (outcome.isCommitted() ? " committed " : " aborted ") + outcome.transaction() + ", which "
-                        + other.server() + (other.isCommitted() ? " had committed" : " had aborted");
+                : violated(
+                        outcome.isCommitted() ? "commit-after-abort" : "abort-after-commit",
+                        node + (outcome.isCommitted() ? " committed " : " aborted ") + outcome.transaction()
+                                + ", which " + other.server()
+                                + (other.isCommitted() ? " had committed" : " had aborted"));
     }
 
     @Override

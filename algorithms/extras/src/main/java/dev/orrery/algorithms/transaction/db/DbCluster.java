@@ -174,8 +174,9 @@ final class DbCluster implements Cluster, ClusterHooks {
                 boolean isFirst = node.compareTo(replica) < 0 || other.value(key) == null;
                 if (isFirst && !Objects.equals(engine.value(key), other.value(key))) {
                     differences.add(new Disagreement(
-                            String.valueOf(key),
-                            node + " has " + engine.value(key) + " and " + replica + " has " + other.value(key)));
+                                    String.valueOf(key),
+                                    node + " has " + engine.value(key) + " and " + replica + " has " + other.value(key))
+                            .ofKind("different-values"));
                 }
             }
         }
@@ -190,7 +191,8 @@ final class DbCluster implements Cluster, ClusterHooks {
         if (engine != null) {
             for (TransactionId transaction : engine.lockHolders()) {
                 long since = Math.max(0, now - engine.silence(transaction));
-                differences.add(new Disagreement(null, node + " holds locks for " + transaction, since));
+                differences.add(
+                        new Disagreement(null, node + " holds locks for " + transaction, since).ofKind("locks-held"));
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.orrery.algorithms.transaction.db;
 
-import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.BundledInvariant;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.node.Process;
 import java.util.List;
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the entries
  */
-abstract class EngineInvariant<E> implements Invariant {
+abstract class EngineInvariant<E> extends BundledInvariant {
     private final String name;
     private final Function<TransactionEngine, List<E>> list;
     private final NewEntries entries = new NewEntries();

@@ -96,7 +96,8 @@ public final class TimestampCluster implements Cluster, ClusterHooks {
                 server.leaders()
                         .forEach(leader -> leader.unsettled().forEach((transaction, age) -> {
                             long since = Math.max(0, leaders.now() - age);
-                            forgotten.add(new Disagreement(null, node + " has intents of " + transaction, since));
+                            forgotten.add(new Disagreement(null, node + " has intents of " + transaction, since)
+                                    .ofKind("unresolved-intents"));
                         }));
             }
         });

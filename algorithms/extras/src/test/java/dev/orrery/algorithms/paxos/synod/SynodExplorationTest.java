@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.sim.Progress;
+import dev.orrery.sim.check.ViolationKind;
 import dev.orrery.sim.explore.Bounds;
 import dev.orrery.sim.explore.Counterexample;
 import dev.orrery.sim.explore.Exploration;
@@ -100,7 +101,9 @@ final class SynodExplorationTest {
         PathReplay again = new PathReplay(model);
         again.boot();
         way.way().forEach(again::execute);
-        assertEquals(new PathReplay.Violation("agreement", way.message()), again.violation());
+        assertEquals(
+                new PathReplay.Violation("agreement", new ViolationKind("two-values-chosen"), way.message()),
+                again.violation());
         return way;
     }
 }

@@ -9,6 +9,7 @@ import dev.orrery.scenarios.run.measure.MeasuredRun;
 import dev.orrery.scenarios.run.measure.Unrecovered;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.check.Counted;
+import dev.orrery.sim.check.ViolationKind;
 import dev.orrery.sim.exhibit.JobRuns;
 import dev.orrery.sim.fault.ExecutedFault;
 import dev.orrery.sim.node.NodeId;
@@ -87,6 +88,7 @@ final class FinalState {
                         + finding.metric().word() + ": \"" + finding.limit() + "\"}";
         return hadItsTime(finding) && !hasExcuse() && WorkloadJudge.hasWorked(played)
                 ? verdicts.failure(CHECK, finding.what() + ", although no fault remained" + fix, end)
+                        .ofKind(new ViolationKind(finding.metric().word()))
                 : Verdicts.unknown(CHECK, finding.what() + fix);
     }
 

@@ -13,6 +13,7 @@ import dev.orrery.sim.check.Check;
 import dev.orrery.sim.check.CheckResult;
 import dev.orrery.sim.check.HistoryCheck;
 import dev.orrery.sim.check.Invariant;
+import dev.orrery.sim.check.ViolationKind;
 import dev.orrery.sim.engine.RunEnd;
 import dev.orrery.sim.fault.Heal;
 import dev.orrery.sim.history.Operation;
@@ -107,7 +108,8 @@ public final class Verdicts {
             if (broken.invariant().equals(invariant.name())) {
                 brokenChecks.add(check.name());
                 if (broken.thrown() instanceof StackOverflowError) {
-                    return unknown(check.name(), "the check threw " + broken.thrown());
+                    return unknown(check.name(), "the check threw " + broken.thrown())
+                            .ofKind(BrokenInvariant.kind(broken.thrown()));
                 }
             }
         }
@@ -120,7 +122,8 @@ public final class Verdicts {
                                 violation.event(),
                                 violation.at(),
                                 List.of())
-                        .inStep(violation.event());
+                        .inStep(violation.event())
+                        .ofKind(violation.kind());
             }
         }
         if (!invariant.hasCheckingMethod()) {
@@ -151,7 +154,8 @@ public final class Verdicts {
                             check, played.history(), played.clients().witness(), progress);
         } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
             brokenChecks.add(name);
-            return unknown(name, "the check threw " + BrokenInvariant.describe(thrown));
+            return unknown(name, "the check threw " + BrokenInvariant.describe(thrown))
+                    .ofKind(BrokenInvariant.kind(thrown));
         }
         if (found == null) {
             interrupted = true;
@@ -177,7 +181,7 @@ public final class Verdicts {
                     message,
                     found.operations(),
                     step == null ? played.events().count() : step));
-            return verdict.inStep(step);
+            return verdict.inStep(step).ofKind(found.kind());
         }
         return verdict;
     }
@@ -197,15 +201,18 @@ public final class Verdicts {
     private CheckVerdict of(String name, SimulationException broken) {
         Throwable thrown = broken.getCause();
         String message = thrown == null ? broken.what() : broken.what() + ":\n" + BrokenInvariant.describe(thrown);
+        ViolationKind kind = thrown == null ? broken.limit() : BrokenInvariant.kind(thrown);
         if (thrown != null && thrown.toString().equals(thrown.getMessage())) {
             // The exception describes a mistake outside Java, in its own words.
             message = thrown.toString();
+            kind = null;
         }
         // The digest does not count a step that throws.
         long step = played.events().count() + (thrown == null ? 0 : 1);
         lateViolations.add(new LateViolation(name, message, List.of(), step));
         return new CheckVerdict(name, Verdict.FAIL, message, played.events().count(), played.endedAt(), List.of())
-                .inStep(step);
+                .inStep(step)
+                .ofKind(kind);
     }
 
     /** Returns the failure of a hosted program at a virtual time, in nanoseconds. */

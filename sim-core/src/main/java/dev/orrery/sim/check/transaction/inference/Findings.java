@@ -19,7 +19,7 @@ public final class Findings {
 
     private final Map<Anomaly, List<Finding>> examples = new EnumMap<>(Anomaly.class);
     private final Map<Anomaly, Integer> counts = new EnumMap<>(Anomaly.class);
-    private final Map<Finding, String> titled = new LinkedHashMap<>();
+    private final Map<Finding, String> titles = new LinkedHashMap<>();
     private final Map<Finding, String> untitled = new LinkedHashMap<>();
     private final List<String> doubts = new ArrayList<>();
     private final List<Anomaly> undecided = new ArrayList<>();
@@ -50,14 +50,13 @@ public final class Findings {
             same.add(finding);
             untitled.put(finding, evidence);
             String name = cycle == null ? anomaly.commonName() : cycle.text();
-            titled.put(
-                    finding, (name.isEmpty() ? anomaly.text() : name + " (" + anomaly.text() + ")") + ": " + evidence);
+            titles.put(finding, name.isEmpty() ? anomaly.text() : name + " (" + anomaly.text() + ")");
         }
     }
 
-    /** Returns the evidence of an example after its common name and its code, as in {@code write skew (G2-item): …}. */
-    public String titled(Finding example) {
-        return titled.getOrDefault(example, example.message());
+    /** Returns the common name and the code of an example, as in {@code write skew (G2-item)}. */
+    public String title(Finding example) {
+        return titles.getOrDefault(example, example.anomaly().text());
     }
 
     /** Returns the evidence of an example, without the name of its anomaly. */

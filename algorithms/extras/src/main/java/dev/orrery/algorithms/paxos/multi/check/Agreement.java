@@ -74,9 +74,12 @@ public final class Agreement extends AnnouncementInvariant {
             return null;
         }
         if (already != null) {
-            return "two values were chosen at instance " + vote.instance() + ": " + already.value() + " under "
-                    + already.ballot() + ", and " + proposal.value() + " under " + proposal.ballot() + ", which "
-                    + votes.acceptors() + " have accepted";
+            return violated(
+                    "two-values-chosen",
+                    "two values were chosen at instance " + vote.instance() + ": " + already.value() + " under "
+                            + already.ballot() + ", and " + proposal.value() + " under " + proposal.ballot()
+                            + ", which "
+                            + votes.acceptors() + " have accepted");
         }
         chosen++;
         decree.chosen = proposal;
@@ -109,12 +112,16 @@ public final class Agreement extends AnnouncementInvariant {
             Proposal right = decree == null ? null : decree.chosen;
             Object value = known == null ? null : known.value();
             if (right == null) {
-                return node + " considers " + value + " chosen at instance " + instance
-                        + ", but no value was chosen there";
+                return violated(
+                        "unchosen-value-learned",
+                        node + " considers " + value + " chosen at instance " + instance
+                                + ", but no value was chosen there");
             }
             if (!right.value().equals(value)) {
-                return node + " considers " + value + " chosen at instance " + instance + ", but " + right.value()
-                        + " was chosen under " + right.ballot();
+                return violated(
+                        "wrong-value-learned",
+                        node + " considers " + value + " chosen at instance " + instance + ", but " + right.value()
+                                + " was chosen under " + right.ballot());
             }
         }
         return null;

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** An invariant of the announcements in the servers' journals. Each announcement is checked once. */
-abstract class AnnouncementInvariant implements MultiPaxosInvariant {
+abstract class AnnouncementInvariant extends MultiPaxosInvariant {
     private final Map<NodeId, Position> positions = new TreeMap<>();
 
     /** The position up to which a journal was read. */

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Proposers choose their numbers from disjoint sets (§2.5): under each ballot, at most one incarnation of one server leads. */
-public final class OneLeaderPerBallot implements MultiPaxosInvariant {
+public final class OneLeaderPerBallot extends MultiPaxosInvariant {
     private final Map<Ballot, NodeId> leaderOf = new TreeMap<>();
     private final Map<NodeId, Ballot> leads = new TreeMap<>();
 
@@ -39,8 +39,8 @@ public final class OneLeaderPerBallot implements MultiPaxosInvariant {
             return null;
         }
         return first.equals(node)
-                ? node + " is the leader of ballot " + ballot + " for a second time"
-                : "two leaders under ballot " + ballot + ": " + first + " and " + node;
+                ? violated("ballot-reused", node + " is the leader of ballot " + ballot + " for a second time")
+                : violated("two-leaders", "two leaders under ballot " + ballot + ": " + first + " and " + node);
     }
 
     @Override

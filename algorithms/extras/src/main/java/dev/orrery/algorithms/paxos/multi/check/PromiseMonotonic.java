@@ -58,8 +58,10 @@ public final class PromiseMonotonic extends AnnouncementInvariant {
         restarts += before == null ? 0 : 1;
         return before == null || !server.isAcceptor() || (now != null && now.compareTo(before) >= 0)
                 ? null
-                : node + " restarted with " + (now == null ? "no promise" : "a promise of " + now)
-                        + ", although it had already announced " + before;
+                : violated(
+                        now == null ? "promise-forgotten" : "promise-decreased",
+                        node + " restarted with " + (now == null ? "no promise" : "a promise of " + now)
+                                + ", although it had already announced " + before);
     }
 
     @Override
@@ -83,7 +85,9 @@ public final class PromiseMonotonic extends AnnouncementInvariant {
         Ballot before = announced.put(node, ballot);
         changes += ballot.equals(before) ? 0 : 1;
         return before != null && ballot.compareTo(before) < 0
-                ? node + what + ballot + ", although it had already announced " + before
+                ? violated(
+                        announcement instanceof Promised ? "promised-lower-ballot" : "accepted-lower-ballot",
+                        node + what + ballot + ", although it had already announced " + before)
                 : null;
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * All replicas execute the same commands in the same order (§3): if one has applied a value at an instance, no other ever
  * applies a different one there. Clients depend on this property; the name is that of Raft's Figure 3.
  */
-public final class StateMachineSafety implements MultiPaxosInvariant {
+public final class StateMachineSafety extends MultiPaxosInvariant {
     private final Map<NodeId, Long> lastApplied = new TreeMap<>();
     /** By instance, the value that was applied there first. */
     private final Map<Long, Applied> applied = new TreeMap<>();
