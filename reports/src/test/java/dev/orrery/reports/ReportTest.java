@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.random.RandomStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;

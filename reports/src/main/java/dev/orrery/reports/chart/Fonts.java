@@ -1,6 +1,6 @@
 package dev.orrery.reports.chart;
 
-import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.sim.runtime.TemporaryFiles;
 import java.awt.Font;
 import java.awt.font.FontRenderContext;

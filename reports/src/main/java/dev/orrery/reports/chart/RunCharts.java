@@ -5,7 +5,7 @@ import static org.apiguardian.api.API.Status.EXPERIMENTAL;
 import dev.orrery.reports.figure.Figure;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import java.awt.Dimension;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.orrery.reports.figure.OrderFigure;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.wording.RunWording;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.sim.check.certificate.Explanation;

@@ -1,7 +1,7 @@
 package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.RunResult.Goal;
 import dev.orrery.scenarios.result.RunResult.Threshold;

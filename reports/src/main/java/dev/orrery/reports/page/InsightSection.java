@@ -2,8 +2,8 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.series.InsightPlots;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.folder.Insight;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.Insight;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.FailureProbability;
 
 /** Section with the results of {@code orrery explain} and {@code orrery shrink}, if they were run on the failure. */

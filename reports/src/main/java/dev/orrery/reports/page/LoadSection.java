@@ -8,7 +8,7 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.text.OperationFormat;
 import dev.orrery.reports.wording.RunWording;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.sim.history.Operation;

@@ -2,7 +2,7 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.LogExcerpt;
 import dev.orrery.scenarios.run.NodeLog;

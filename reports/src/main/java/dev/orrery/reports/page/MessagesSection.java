@@ -2,7 +2,7 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.RunResult.MessageCounts;
 import java.util.Comparator;
 import java.util.List;

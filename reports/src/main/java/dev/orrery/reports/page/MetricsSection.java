@@ -3,7 +3,7 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.figure.Sparkline;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.MetricFigures;
 import dev.orrery.scenarios.result.MetricFigures.CounterFigure;
 import dev.orrery.scenarios.result.MetricFigures.GaugeFigure;

@@ -3,8 +3,8 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
 
 /** Footer with everything that determines the run: scenario, seed, options and versions. */

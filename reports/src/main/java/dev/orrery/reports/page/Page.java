@@ -3,7 +3,7 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.PackedTrace;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.List;

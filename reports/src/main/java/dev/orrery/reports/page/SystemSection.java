@@ -5,7 +5,7 @@ import dev.orrery.reports.plot.Table;
 import dev.orrery.reports.series.RunPlots;
 import dev.orrery.reports.series.StatePlots;
 import dev.orrery.reports.text.Markup;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.sim.exhibit.Exhibit;
 import java.util.List;
 import java.util.stream.Stream;

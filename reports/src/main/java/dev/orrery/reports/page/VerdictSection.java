@@ -2,9 +2,9 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.wording.RunWording;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.RequestFigures;

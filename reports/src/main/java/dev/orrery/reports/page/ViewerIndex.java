@@ -3,7 +3,7 @@ package dev.orrery.reports.page;
 import dev.orrery.reports.document.JsonReader;
 import dev.orrery.reports.trace.Json;
 import dev.orrery.reports.trace.PackedTrace;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
 import dev.orrery.scenarios.result.FaultFamily;

@@ -2,7 +2,7 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.PackedTrace;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
 import java.util.regex.Matcher;

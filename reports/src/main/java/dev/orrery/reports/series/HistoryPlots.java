@@ -15,7 +15,7 @@ import dev.orrery.reports.plot.Style.Pen;
 import dev.orrery.reports.plot.Style.Texture;
 import dev.orrery.reports.plot.TimeFrame;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation.Outcome;

@@ -1,9 +1,9 @@
 package dev.orrery.reports.sharing;
 
 import dev.orrery.scenarios.Secrets;
-import dev.orrery.scenarios.folder.Insight;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.output.Insight;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.FailureProbability;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.SampleRun;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.Lane;
 import dev.orrery.scenarios.result.Lane.Segment;
 import java.nio.file.Path;

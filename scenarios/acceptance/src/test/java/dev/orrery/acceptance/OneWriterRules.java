@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** The rule that all output goes through {@code Draft}, which protects the user's files. */
 final class OneWriterRules {
-    private static final String WRITER = "scenarios.folder.(Draft|Staging|Manifest|OutputFile|LatestRun)";
+    private static final String WRITER = "scenarios.output.(Draft|Staging|Manifest|OutputFile|LatestRun)";
 
     /** Classes that write only temporary files, caches or simulated disks. */
     private static final String NO_OUTPUT = String.join(
@@ -46,7 +46,7 @@ final class OneWriterRules {
     @ArchTest
     static final ArchRule onlyNewOverwritesUnconditionally = noClasses()
             .that()
-            .resideOutsideOfPackages("dev.orrery.scenarios.folder")
+            .resideOutsideOfPackages("dev.orrery.scenarios.output")
             .and()
             .doNotHaveSimpleName("NewCommand")
             .should()

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.orrery.scenarios.folder.Fingerprint;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
+import dev.orrery.scenarios.output.Fingerprint;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.scenarios.sweep.Part;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.spark;
 
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.sweep.PartFile;
 import dev.orrery.scenarios.sweep.Sweep;

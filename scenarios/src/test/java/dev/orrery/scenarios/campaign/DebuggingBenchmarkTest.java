@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.corpus.CaseReplay;
-import dev.orrery.scenarios.corpus.InvalidCaseException;
-import dev.orrery.scenarios.corpus.SavedCase;
-import dev.orrery.scenarios.corpus.SimilarRuns;
 import dev.orrery.scenarios.hunt.Variation;
 import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.scenarios.regression.CaseReplay;
+import dev.orrery.scenarios.regression.InvalidCaseException;
+import dev.orrery.scenarios.regression.SavedCase;
+import dev.orrery.scenarios.regression.SimilarRuns;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;

@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.campaign;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.corpus.InvalidCaseException;
-import dev.orrery.scenarios.corpus.SavedCase;
 import dev.orrery.scenarios.explain.Timeline;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.regression.InvalidCaseException;
+import dev.orrery.scenarios.regression.SavedCase;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;

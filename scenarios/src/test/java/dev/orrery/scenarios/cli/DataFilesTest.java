@@ -11,7 +11,7 @@ import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
-import dev.orrery.scenarios.measured.KeySample;
+import dev.orrery.scenarios.samples.KeySample;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import dev.orrery.scenarios.folder.LatestRun;
+import dev.orrery.scenarios.output.LatestRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

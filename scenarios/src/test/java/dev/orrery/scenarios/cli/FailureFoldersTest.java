@@ -3,7 +3,7 @@ package dev.orrery.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.brittle.Brittle;
-import dev.orrery.scenarios.folder.Fingerprint;
+import dev.orrery.scenarios.output.Fingerprint;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;

@@ -4,7 +4,7 @@ import static dev.orrery.scenarios.cli.CommandLineRun.orrery;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.scenarios.corpus.TestNote;
+import dev.orrery.scenarios.regression.TestNote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.output.RunFolder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

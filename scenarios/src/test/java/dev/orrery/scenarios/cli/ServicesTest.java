@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.orrery.scenarios.corpus.CaseReplay;
-import dev.orrery.scenarios.corpus.Corpus;
+import dev.orrery.scenarios.regression.CaseReplay;
+import dev.orrery.scenarios.regression.Corpus;
 import dev.orrery.scenarios.result.FaultWarning;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.sim.Progress;

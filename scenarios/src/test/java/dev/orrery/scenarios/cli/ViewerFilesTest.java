@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.rerun.ViewerFiles;
 import dev.orrery.sim.Progress;
 import java.io.IOException;

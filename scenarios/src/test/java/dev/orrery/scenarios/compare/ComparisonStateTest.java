@@ -8,7 +8,7 @@ import dev.orrery.reports.plot.LinePlot;
 import dev.orrery.reports.plot.LinePlot.Point;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.brittle.Brittle;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;
 import dev.orrery.sim.Progress;

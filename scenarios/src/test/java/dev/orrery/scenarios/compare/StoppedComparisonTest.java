@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.brittle.Brittle;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.SeedRange;

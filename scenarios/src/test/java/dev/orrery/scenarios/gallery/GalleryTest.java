@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.reports.document.JsonText;
-import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.golden.GoldenFile;
+import dev.orrery.scenarios.output.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.cli.options.PlacementOptions;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

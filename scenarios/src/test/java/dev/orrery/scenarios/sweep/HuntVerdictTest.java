@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;

@@ -3,8 +3,8 @@ package dev.orrery.scenarios.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.run.Subject;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -3,7 +3,7 @@ package dev.orrery.scenarios.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import org.junit.jupiter.params.ParameterizedTest;

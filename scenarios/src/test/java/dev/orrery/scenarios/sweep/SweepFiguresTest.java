@@ -3,7 +3,7 @@ package dev.orrery.scenarios.sweep;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.orrery.scenarios.defaults.ZonedScenario;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.LatencyFigures;
 import dev.orrery.scenarios.result.Measured;

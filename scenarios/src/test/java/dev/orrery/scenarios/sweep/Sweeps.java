@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.sweep;
 
-import dev.orrery.scenarios.folder.Fingerprint;
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
+import dev.orrery.scenarios.output.Fingerprint;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;

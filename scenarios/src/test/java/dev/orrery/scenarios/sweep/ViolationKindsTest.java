@@ -2,7 +2,7 @@ package dev.orrery.scenarios.sweep;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.result.Signature;
 import java.util.List;
 import java.util.Map;

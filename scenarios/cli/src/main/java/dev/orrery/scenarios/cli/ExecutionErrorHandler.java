@@ -2,8 +2,8 @@ package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.seeds.FullHeapException;
 import dev.orrery.sim.history.ControlCharacters;
 import dev.orrery.sim.system.SetupException;

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.folder.LatestRun;
-import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Invocation;
+import dev.orrery.scenarios.output.LatestRun;
+import dev.orrery.scenarios.output.RunFolder;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.output.Draft;
 import dev.orrery.sim.Progress;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.cli;
 
 import dev.orrery.reports.latency.LogReport;
-import dev.orrery.scenarios.folder.OutputFile;
-import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.output.OutputFile;
+import dev.orrery.scenarios.output.OutputKind;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.sweep.JUnitReport;

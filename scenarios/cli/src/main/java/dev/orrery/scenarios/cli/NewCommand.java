@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.cli;
 
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.OutputFile;
-import dev.orrery.scenarios.folder.OutputKind;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.OutputFile;
+import dev.orrery.scenarios.output.OutputKind;
 import dev.orrery.scenarios.source.ScenarioTemplate;
 import dev.orrery.sim.history.ControlCharacters;
 import java.nio.file.Files;

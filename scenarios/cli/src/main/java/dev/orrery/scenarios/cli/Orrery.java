@@ -5,7 +5,7 @@ import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.VersionProvider;
 import dev.orrery.scenarios.cli.output.ConsoleWriter;
 import dev.orrery.scenarios.cli.output.Terminal;
-import dev.orrery.scenarios.folder.LatestRun;
+import dev.orrery.scenarios.output.LatestRun;
 import dev.orrery.scenarios.run.observe.NodeOutput;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,12 +1,12 @@
 package dev.orrery.scenarios.compare;
 
-import dev.orrery.scenarios.folder.Draft;
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.FolderName;
-import dev.orrery.scenarios.folder.OutputFile;
-import dev.orrery.scenarios.folder.OutputKind;
-import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.output.Draft;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.FolderName;
+import dev.orrery.scenarios.output.OutputFile;
+import dev.orrery.scenarios.output.OutputKind;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.ResultSize;
 import dev.orrery.scenarios.seeds.SeedRange;

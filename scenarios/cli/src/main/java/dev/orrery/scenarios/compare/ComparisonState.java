@@ -3,7 +3,7 @@ package dev.orrery.scenarios.compare;
 import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.document.Document;
 import dev.orrery.scenarios.compare.VariantCurves.Sums;
-import dev.orrery.scenarios.folder.Fingerprint;
+import dev.orrery.scenarios.output.Fingerprint;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.ResultSize;

@@ -1,13 +1,13 @@
 package dev.orrery.scenarios.config;
 
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.YamlNode.Mapping;
 import dev.orrery.scenarios.language.YamlNode.Scalar;
 import dev.orrery.scenarios.language.YamlReader;
 import dev.orrery.scenarios.language.keys.Profile;
+import dev.orrery.scenarios.output.FolderException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

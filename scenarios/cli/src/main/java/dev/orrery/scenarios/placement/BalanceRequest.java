@@ -22,7 +22,7 @@ import dev.orrery.reports.keys.KeyReader;
 import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.text.Format;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.history.ControlCharacters;
 import java.io.ByteArrayInputStream;

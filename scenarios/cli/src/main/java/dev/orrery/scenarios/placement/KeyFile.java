@@ -2,7 +2,7 @@ package dev.orrery.scenarios.placement;
 
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.UnreadableFileException;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.source.ScenarioSource;
 import java.io.IOException;
 import java.io.InputStream;

@@ -9,7 +9,7 @@ import dev.orrery.reports.nodes.NodeFileException;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.PlainList;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

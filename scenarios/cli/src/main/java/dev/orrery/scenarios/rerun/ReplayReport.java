@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.rerun;
 
 import dev.orrery.reports.document.JsonText;
-import dev.orrery.scenarios.corpus.CaseReplay;
+import dev.orrery.scenarios.regression.CaseReplay;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.sweep.JUnitReport;
 import dev.orrery.scenarios.sweep.JUnitReport.TestCase;

@@ -2,8 +2,8 @@ package dev.orrery.scenarios.rerun;
 
 import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explore.PathTrace;
-import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.replay.RecordedPath;
 import dev.orrery.scenarios.replay.TraceFile;
 import dev.orrery.scenarios.replay.UnreadableRunException;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.source;
 
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import java.io.IOException;
 import java.nio.file.Path;
 

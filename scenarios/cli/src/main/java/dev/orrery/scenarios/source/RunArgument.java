@@ -2,12 +2,12 @@ package dev.orrery.scenarios.source;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.Fingerprint;
-import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.invocation.Invocation;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.Overrides;
+import dev.orrery.scenarios.output.Fingerprint;
+import dev.orrery.scenarios.output.RunFolder;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.random.Seed;

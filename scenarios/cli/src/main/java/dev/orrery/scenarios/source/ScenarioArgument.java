@@ -1,13 +1,13 @@
 package dev.orrery.scenarios.source;
 
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.FolderName;
-import dev.orrery.scenarios.folder.OutputFile;
-import dev.orrery.scenarios.folder.OutputKind;
-import dev.orrery.scenarios.folder.RunFolder;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.library.Library;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.FolderName;
+import dev.orrery.scenarios.output.OutputFile;
+import dev.orrery.scenarios.output.OutputKind;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.sim.random.Seed;
 import java.nio.file.Path;

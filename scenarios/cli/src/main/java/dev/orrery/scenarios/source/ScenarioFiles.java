@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.source;
 
-import dev.orrery.scenarios.folder.Draft;
+import dev.orrery.scenarios.output.Draft;
 import java.io.IOException;
 import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;

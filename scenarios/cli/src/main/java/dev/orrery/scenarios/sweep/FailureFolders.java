@@ -1,11 +1,11 @@
 package dev.orrery.scenarios.sweep;
 
 import dev.orrery.reports.Report;
-import dev.orrery.scenarios.corpus.Corpus;
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.invocation.Reproduction;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.RunFolder;
+import dev.orrery.scenarios.output.SavedRun;
+import dev.orrery.scenarios.regression.Corpus;
 import dev.orrery.scenarios.replay.NotDeterministicException;
 import dev.orrery.scenarios.replay.TracedRun;
 import dev.orrery.scenarios.result.Signature;

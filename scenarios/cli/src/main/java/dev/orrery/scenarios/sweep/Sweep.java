@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.sweep;
 
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.Ending;
 import dev.orrery.scenarios.seeds.ParallelRuns;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.sweep;
 
-import dev.orrery.scenarios.folder.Fingerprint;
+import dev.orrery.scenarios.output.Fingerprint;
 import dev.orrery.scenarios.result.RunOutcome;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.seeds.SeedRange;

@@ -1,7 +1,7 @@
 package dev.orrery.junit;
 
-import dev.orrery.scenarios.corpus.SavedCase;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.regression.SavedCase;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;

@@ -1,9 +1,9 @@
 package dev.orrery.junit;
 
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.OutputFile;
-import dev.orrery.scenarios.folder.OutputKind;
-import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.OutputFile;
+import dev.orrery.scenarios.output.OutputKind;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.run.NodeLog;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.scenarios.shrink.DeltaDebugging;

@@ -2,8 +2,8 @@ package dev.orrery.scenarios.replay;
 
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.RunFolder;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.replay.Replay.Different;
 import dev.orrery.scenarios.result.ResultDocument;
 import dev.orrery.scenarios.result.ResultJson;

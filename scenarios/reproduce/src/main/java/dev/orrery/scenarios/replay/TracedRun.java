@@ -1,10 +1,10 @@
 package dev.orrery.scenarios.replay;
 
 import dev.orrery.scenarios.explain.KeyStepsText;
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.KeyStepsFile;
-import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.RunFolder.NewFile;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.KeyStepsFile;
+import dev.orrery.scenarios.output.RunFolder;
+import dev.orrery.scenarios.output.RunFolder.NewFile;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.brittle.Brittle;
-import dev.orrery.scenarios.corpus.CaseReplay;
-import dev.orrery.scenarios.corpus.SavedCase;
 import dev.orrery.scenarios.library.Library;
+import dev.orrery.scenarios.regression.CaseReplay;
+import dev.orrery.scenarios.regression.SavedCase;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;

@@ -1,4 +1,4 @@
-/** The exception that {@link dev.orrery.scenarios.folder.SavedRun} throws for a directory that does not contain a finished run. */
+/** The exception that {@link dev.orrery.scenarios.output.SavedRun} throws for a directory that does not contain a finished run. */
 @NullMarked
 package dev.orrery.reports.run;
 

@@ -2,7 +2,7 @@ package dev.orrery.scenarios.history;
 
 import dev.orrery.reports.input.LatencyUnit;
 import dev.orrery.scenarios.history.format.HistoryFormat;
-import dev.orrery.scenarios.measured.MeasurementException;
+import dev.orrery.scenarios.samples.MeasurementException;
 import dev.orrery.sim.history.History;
 import dev.orrery.sim.history.Operation;
 import dev.orrery.sim.history.Reading;

@@ -1,7 +1,7 @@
 package dev.orrery.scenarios.cli.options;
 
 import dev.orrery.reports.log.LogOptions;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.source.InputFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.orrery.scenarios.bench;
 
-import dev.orrery.scenarios.folder.Draft;
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.output.Draft;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.OutputKind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,10 +2,10 @@ package dev.orrery.scenarios.bench;
 
 import dev.orrery.reports.text.TextFile;
 import dev.orrery.scenarios.StandingCheck;
-import dev.orrery.scenarios.folder.Draft;
-import dev.orrery.scenarios.folder.FolderException;
 import dev.orrery.scenarios.language.ProjectDirectory;
 import dev.orrery.scenarios.language.form.Flow;
+import dev.orrery.scenarios.output.Draft;
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;

@@ -1,6 +1,6 @@
 package dev.orrery.scenarios.bench;
 
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;

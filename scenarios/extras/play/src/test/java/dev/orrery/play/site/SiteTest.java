@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.play.PlayPage;
 import dev.orrery.scenarios.play.PlaySite;
-import dev.orrery.scenarios.folder.FolderException;
+import dev.orrery.scenarios.output.FolderException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;

@@ -2,10 +2,10 @@ package dev.orrery.scenarios.campaign;
 
 import dev.orrery.algorithms.mutant.Mutants;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.corpus.SavedCase;
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.OutputFile;
-import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.OutputFile;
+import dev.orrery.scenarios.output.OutputKind;
+import dev.orrery.scenarios.regression.SavedCase;
 import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;

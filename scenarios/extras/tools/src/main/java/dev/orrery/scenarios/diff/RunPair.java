@@ -2,10 +2,10 @@ package dev.orrery.scenarios.diff;
 
 import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.run.RunFolderException;
-import dev.orrery.scenarios.folder.RunFolder;
-import dev.orrery.scenarios.folder.SavedRun;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.output.RunFolder;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.replay.StoredComparison;
 import dev.orrery.scenarios.replay.TraceFile;

@@ -3,7 +3,7 @@ package dev.orrery.scenarios.export;
 import dev.orrery.reports.document.Codec;
 import dev.orrery.reports.export.Window;
 import dev.orrery.reports.text.TextFile;
-import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.replay.NotDeterministicException;
 import dev.orrery.scenarios.replay.Replay;
 import dev.orrery.scenarios.result.RunResult;

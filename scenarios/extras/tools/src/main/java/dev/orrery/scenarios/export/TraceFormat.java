@@ -2,7 +2,7 @@ package dev.orrery.scenarios.export;
 
 import dev.orrery.reports.export.TraceReader;
 import dev.orrery.reports.export.Window;
-import dev.orrery.scenarios.folder.RunFolder;
+import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.replay.NotDeterministicException;
 import dev.orrery.scenarios.replay.TraceFile;
 import dev.orrery.scenarios.run.observe.Recording;

@@ -1,9 +1,9 @@
 package dev.orrery.scenarios.play;
 
 import dev.orrery.reports.document.JsonText;
-import dev.orrery.scenarios.folder.Draft;
-import dev.orrery.scenarios.folder.FolderException;
-import dev.orrery.scenarios.folder.OutputKind;
+import dev.orrery.scenarios.output.Draft;
+import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.output.OutputKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

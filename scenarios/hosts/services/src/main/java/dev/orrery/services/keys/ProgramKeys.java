@@ -14,7 +14,7 @@ import dev.orrery.scenarios.language.form.Values;
 import dev.orrery.scenarios.language.keys.CommandForms;
 import dev.orrery.scenarios.language.keys.Facts;
 import dev.orrery.scenarios.language.keys.FileForm;
-import dev.orrery.scenarios.measured.MeasurementException;
+import dev.orrery.scenarios.samples.MeasurementException;
 import dev.orrery.sim.service.Service;
 import dev.orrery.sim.system.NativeSystem;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.orrery.scenarios.language.form.Scope;
 import dev.orrery.scenarios.language.form.Shape;
 import dev.orrery.scenarios.language.form.TextForm;
 import dev.orrery.scenarios.language.form.Values;
-import dev.orrery.scenarios.measured.MeasurementException;
+import dev.orrery.scenarios.samples.MeasurementException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
