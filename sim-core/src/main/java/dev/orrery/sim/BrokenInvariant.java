@@ -28,15 +28,16 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
 
     /**
      * Describes an exception and its origin, which is the first stack frame in your code. If a library threw the exception, the description
-     * has the library's frame and yours.
+     * has the library's frame and yours. A class that cannot be initialized is described by the exception of its static initializer.
      */
     public static String describe(Throwable thrown) {
-        List<StackTraceElement> origin = origin(thrown);
+        Original original = Original.of(thrown);
+        List<StackTraceElement> origin = origin(original.frames());
         return origin.isEmpty()
-                ? thrown.toString()
+                ? original.text()
                 : origin.stream()
                         .map(String::valueOf)
-                        .collect(Collectors.joining(", called from ", thrown + ", at ", ""));
+                        .collect(Collectors.joining(", called from ", original.text() + ", at ", ""));
     }
 
     /**
@@ -44,16 +45,40 @@ public record BrokenInvariant(String invariant, Throwable thrown, long at, long 
      * and the place of a stack overflow is accidental, so both are omitted.
      */
     public static ViolationKind kind(Throwable thrown) {
-        String type = thrown.getClass().getName();
-        String methods = origin(thrown).stream()
+        Original original = Original.of(thrown);
+        String type = original.type();
+        String methods = origin(original.frames()).stream()
                 .map(frame -> (frame.getClassName() + "." + frame.getMethodName()).replaceAll("lambda\\$|\\$\\d+", ""))
                 .collect(Collectors.joining(", called from "));
         return new ViolationKind(
                 methods.isEmpty() || thrown instanceof StackOverflowError ? type : type + " in " + methods);
     }
 
-    private static List<StackTraceElement> origin(Throwable thrown) {
-        List<StackTraceElement> called = frames(thrown).stream()
+    /**
+     * An exception, or the exception of a static initializer that caused it. The JVM runs an initializer only once. Later runs get a copy of its
+     * exception, and must report the same failure.
+     */
+    private record Original(String type, String text, List<StackTraceElement> frames) {
+        static Original of(Throwable thrown) {
+            Throwable cause = thrown.getCause();
+            if (cause != null && isOfInitializer(thrown)) {
+                return of(cause);
+            }
+            if (cause != null && thrown instanceof NoClassDefFoundError && isOfInitializer(cause)) {
+                String text = String.valueOf(cause.getMessage()).replaceAll("^Exception | \\[in thread \".*\"\\]$", "");
+                return new Original(text.split(":", 2)[0], text, BrokenInvariant.frames(cause));
+            }
+            return new Original(thrown.getClass().getName(), thrown.toString(), BrokenInvariant.frames(thrown));
+        }
+
+        /** Compares the name, because the browser's class library lacks this class. */
+        private static boolean isOfInitializer(Throwable thrown) {
+            return thrown.getClass().getName().equals("java.lang.ExceptionInInitializerError");
+        }
+    }
+
+    private static List<StackTraceElement> origin(List<StackTraceElement> frames) {
+        List<StackTraceElement> called = frames.stream()
                 .filter(frame -> !frame.getClassName().matches("(javax?|jdk|sun)\\..*"))
                 .takeWhile(frame -> !frame.getClassName().matches(CALLERS))
                 .toList();

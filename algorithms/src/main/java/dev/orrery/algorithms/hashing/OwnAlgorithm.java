@@ -52,7 +52,7 @@ record OwnAlgorithm(PlacementProvider provider) implements NamedAlgorithm {
             return placement;
         } catch (IllegalArgumentException unsupported) {
             throw unsupported;
-        } catch (RuntimeException thrown) {
+        } catch (RuntimeException | LinkageError thrown) {
             throw new IllegalArgumentException(this + " threw " + BrokenInvariant.describe(thrown), thrown);
         }
     }

@@ -69,6 +69,40 @@ final class BrokenSystemsTest {
     }
 
     @Test
+    void linkageErrorOfAHandlerFailsTheRun() throws IOException {
+        assertBroken(run("link"), "java.lang.NoSuchMethodError");
+    }
+
+    @Test
+    void linkageErrorAtStartupFailsTheRun() throws IOException {
+        assertBroken(run("link-at-start"), "java.lang.NoSuchFieldError");
+    }
+
+    @Test
+    void eachRunReportsTheExceptionOfAStaticInitializer() throws IOException {
+        String original = "java.lang.IllegalStateException: no settings, at ";
+
+        assertBroken(run("initialize"), original);
+        assertBroken(run("initialize"), original);
+    }
+
+    @Test
+    void missingLibraryOfAHandlerIsAnErrorWithoutAVerdict() throws IOException {
+        Outcome outcome = run("lack");
+
+        assertEquals(2, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.err().contains("com.example.Codec"), outcome::err);
+    }
+
+    @Test
+    void linkageErrorOfACheckIsInconclusive() throws IOException {
+        Outcome outcome = run("none", "checks: [tricky-link]", "-v");
+
+        assertEquals(3, outcome.exitCode(), outcome::toString);
+        assertTrue(outcome.words().contains("java.lang.NoSuchMethodError"), outcome::out);
+    }
+
+    @Test
     @Tag("long")
     void systemThatNeverAdvancesTimeIsStopped() throws IOException {
         // A million messages to itself take no virtual time.

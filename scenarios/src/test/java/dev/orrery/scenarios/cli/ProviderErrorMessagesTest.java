@@ -3,6 +3,7 @@ package dev.orrery.scenarios.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.project.ProjectFiles;
 import dev.orrery.sim.check.Check;
@@ -48,6 +49,24 @@ final class ProviderErrorMessagesTest {
                 Failing.class.getName()
                         + ", which cannot be instantiated: java.lang.IllegalStateException: no settings at",
                 failing == null ? null : failing.replaceFirst(" at .*", " at"));
+    }
+
+    @Test
+    void linkageErrorInTheCodeOfAUserIsExplained() {
+        String explained = String.valueOf(explainLinkageErrorIn("com.example.Store"));
+
+        assertTrue(explained.contains("com.example.Store.cluster(Store.java:7)"), explained);
+    }
+
+    @Test
+    void linkageErrorInOrreryIsNotExplained() {
+        assertNull(explainLinkageErrorIn("dev.orrery.Store"));
+    }
+
+    private @Nullable String explainLinkageErrorIn(String className) {
+        Error error = new NoSuchMethodError();
+        error.setStackTrace(new StackTraceElement[] {new StackTraceElement(className, "cluster", "Store.java", 7)});
+        return ProviderErrorMessages.explain(error, getClass().getClassLoader());
     }
 
     @Test

@@ -135,8 +135,7 @@ final class SweepTest {
     void errorInACheckFailsItsSeedButNotTheSweep() throws FolderException {
         Summary summary = new Summary(Sweeps.sweep(Sweeps.CAREFUL + "checks: [tricky-error]\n", "4", 2));
         assertEquals(4, summary.failed());
-        assertTrue(
-                summary.failures().get(0).signature().toString().startsWith("crash: java.lang.NoClassDefFoundError"));
+        assertTrue(summary.failures().get(0).signature().toString().startsWith("crash: java.lang.InternalError"));
         assertEquals(Verdict.FAIL, summary.verdict());
     }
 
@@ -152,7 +151,7 @@ final class SweepTest {
     void missingClassOfOrreryIsNoMissingLibrary() throws FolderException {
         Summary summary = new Summary(Sweeps.sweep(Sweeps.CAREFUL + "checks: [tricky-build]\n", "4", 2));
 
-        assertEquals(4, summary.failed());
+        assertEquals(4, summary.inconclusive());
     }
 
     @Test

@@ -13,19 +13,35 @@ record Trickster(Host host, String trick) implements Process {
     static final AtomicLong ASKED = new AtomicLong();
 
     @Override
-    public void start() {}
+    public void start() {
+        if (trick.equals("link-at-start")) {
+            throw new NoSuchFieldError("a trick");
+        }
+    }
 
     @Override
     public void receive(NodeId from, Message message) {
         switch (trick) {
             case "throw" -> throw new IllegalStateException("a trick");
             case "assert" -> throw new AssertionError("a trick");
+            case "link" -> throw new NoSuchMethodError("a trick");
+            case "initialize" -> host.note(Settings.NAME);
+            case "lack" -> throw TrickyChecks.missing("com.example.Codec");
             case "recurse" -> receive(from, message);
             case "spin" -> host.send(host.self(), message);
             case "remember" -> host.note("asked " + ASKED.incrementAndGet() + " times");
             case "random-metric" -> host.metrics().counter("asked", "questions").add(ASKED.incrementAndGet());
             case "thread" -> touchFromOutside(from, message);
             default -> {}
+        }
+    }
+
+    /** A class that cannot be initialized. */
+    private static final class Settings {
+        static final String NAME = read();
+
+        private static String read() {
+            throw new IllegalStateException("no settings");
         }
     }
 

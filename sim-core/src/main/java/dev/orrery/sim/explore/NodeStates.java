@@ -143,7 +143,7 @@ final class NodeStates {
             }
             node.setListener(recorder);
             apply(node, event);
-        } catch (RuntimeException | AssertionError | StackOverflowError error) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError error) {
             return new Outcome(before, new int[0], false, id + " threw " + error);
         }
         return new Outcome(number(node, index, before, event), recorder.sent(), recorder.exceedsBound, null);
@@ -233,7 +233,7 @@ final class NodeStates {
             UntimedNode rebooted = node.afterCrash(fresh);
             rebooted.boot();
             return rebooted;
-        } catch (RuntimeException | AssertionError | StackOverflowError error) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError error) {
             return null;
         }
     }

@@ -95,7 +95,7 @@ public final class NodeLifecycle {
             node.incarnation = booted;
             invariants.booted(booted);
             booted.process.start();
-        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
             throw failures.thrown(node.id, "startup", thrown);
         } finally {
             dispatch.afterHandler();
@@ -144,7 +144,7 @@ public final class NodeLifecycle {
                 return;
             }
             running.process.stop();
-        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
             throw failures.thrown(node.id, "shutdown", thrown);
         }
         node.stopDisk();
@@ -350,7 +350,7 @@ public final class NodeLifecycle {
         try {
             dispatch.beforeHandler(node);
             acts = running.process.operate(command, subject);
-        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
             throw failures.thrown(node.id, "the command " + command, thrown);
         } finally {
             dispatch.afterHandler();
@@ -395,7 +395,7 @@ public final class NodeLifecycle {
         running.end();
         try {
             running.process.dispose();
-        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
             throw failures.thrown(running.node.id, "termination", thrown);
         }
     }

@@ -37,7 +37,7 @@ public final class WatchedHistory implements History.Listener {
         if (!over) {
             try {
                 notification.run();
-            } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+            } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
                 over = true;
             }
         }

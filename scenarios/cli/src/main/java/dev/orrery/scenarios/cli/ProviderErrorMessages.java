@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.sim.BrokenInvariant;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -7,6 +8,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.ServiceConfigurationError;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +27,10 @@ final class ProviderErrorMessages {
                     + Runtime.version().feature() + " (javac --release), or start Orrery with a newer Java"
                     + " (JAVA_HOME)";
         }
+        if (error instanceof LinkageError unlinked && isOfUser(unlinked)) {
+            return "your code threw " + BrokenInvariant.describe(unlinked)
+                    + "; check that the CLASSPATH has the library versions that it was compiled with";
+        }
         if (!(error instanceof ServiceConfigurationError) || error.getMessage() == null) {
             return null;
         }
@@ -32,6 +38,18 @@ final class ProviderErrorMessages {
         String service = message.substring(0, Math.max(0, message.indexOf(':')));
         String provider = providerNamedIn(message, service, classes);
         return provider == null ? message : provider + reason(message, service, error.getCause());
+    }
+
+    /** Returns whether the error arose in the user's code, or because one of its classes lacks a method that Orrery calls. */
+    private static boolean isOfUser(LinkageError error) {
+        Throwable origin = error.getCause() == null ? error : error.getCause();
+        return error instanceof AbstractMethodError
+                || Stream.of(origin.getStackTrace())
+                        .map(StackTraceElement::getClassName)
+                        .filter(name -> !name.matches("(javax?|jdk|sun)\\..*"))
+                        .findFirst()
+                        .filter(name -> !name.matches("(dev\\.orrery|orrery\\.shaded|org\\.jfree)\\..*"))
+                        .isPresent();
     }
 
     /** Returns the file and the class that the message is about, as the beginning of a sentence. */

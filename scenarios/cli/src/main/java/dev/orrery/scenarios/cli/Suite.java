@@ -144,7 +144,7 @@ record Suite(
     private static Ended attempt(Step step, ScenarioArgument scenario, CommandOutput output) {
         try {
             return step.run(scenario, output);
-        } catch (FolderException | RuntimeException failed) {
+        } catch (FolderException | RuntimeException | LinkageError failed) {
             int exitCode = ExecutionErrorHandler.report(failed, output.err());
             return Ended.withError(exitCode, scenario, "ended with an error, which is on standard error");
         }

@@ -4,6 +4,7 @@ import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.play.Course;
+import dev.orrery.scenarios.run.play.MissingLibrary;
 import dev.orrery.scenarios.run.play.PlayedRun;
 import dev.orrery.sim.BrokenInvariant;
 import dev.orrery.sim.Progress;
@@ -106,6 +107,7 @@ public final class Verdicts {
         Invariant invariant = Objects.requireNonNull(course.invariants().get(check.name()));
         for (BrokenInvariant broken : course.brokenInvariants()) {
             if (broken.invariant().equals(invariant.name())) {
+                MissingLibrary.reject(broken.thrown());
                 brokenChecks.add(check.name());
                 if (broken.thrown() instanceof StackOverflowError) {
                     return unknown(check.name(), "the check threw " + broken.thrown())
@@ -152,7 +154,8 @@ public final class Verdicts {
                     ? null
                     : CancellableCheck.result(
                             check, played.history(), played.clients().witness(), progress);
-        } catch (RuntimeException | AssertionError | StackOverflowError thrown) {
+        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError thrown) {
+            MissingLibrary.reject(thrown);
             brokenChecks.add(name);
             return unknown(name, "the check threw " + BrokenInvariant.describe(thrown))
                     .ofKind(BrokenInvariant.kind(thrown));

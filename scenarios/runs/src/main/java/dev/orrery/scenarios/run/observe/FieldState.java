@@ -151,7 +151,7 @@ public final class FieldState implements BiConsumer<Process, StatePanel> {
                 } else if (value != null && seen.add(value)) {
                     waiting.addAll(parts(next.path(), value, project));
                 }
-            } catch (RuntimeException unreadable) {
+            } catch (RuntimeException | LinkageError unreadable) {
                 // A user's accessor or collection may throw, which must not change the run.
                 panel.show(next.path(), "(unreadable)");
             }
