@@ -83,6 +83,9 @@ public final class Scope {
             problem(code, at, message + "; " + advice.get());
             return;
         }
+        if (code == ProblemCode.UNKNOWN_SYSTEM) {
+            message += ", which is neither built in nor on the CLASSPATH";
+        }
         Optional<String> near = meant(word, known);
         problem(code, at, near.isPresent() ? message : message + "; " + listed(what, word, known), near);
     }

@@ -227,7 +227,7 @@ final class ScenarioReaderTest {
     @Test
     void unknownNamesGetSuggestions() {
         assertEquals(
-                List.of("2:16 S030 unknown system 'raft' (raft-kv)"),
+                List.of("2:16 S030 unknown system 'raft', which is neither built in nor on the CLASSPATH (raft-kv)"),
                 problems("name: x\nsystem: {name: raft}\nworkload: {name: register}"));
         assertEquals(
                 List.of("3:18 S036 unknown workload 'registre' (register)"),
