@@ -125,11 +125,73 @@
                   </excludes>
                 </filter>
               </filters>
+              <!--
+                This jar comes first on the class path, so a library under its own name would replace the user's version.
+                JFreeChart and HdrHistogram keep their names, because the API has their types. So do the annotations of JSpecify and API Guardian.
+              -->
               <relocations>
-                <!-- The benchmarks' copy must not replace the version that a user tests. -->
+                <relocation>
+                  <pattern>com.dylibso.chicory</pattern>
+                  <shadedPattern>orrery.shaded.chicory</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.dynatrace.hash4j</pattern>
+                  <shadedPattern>orrery.shaded.hash4j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson.annotation</pattern>
+                  <shadedPattern>orrery.shaded.jackson.annotation</shadedPattern>
+                </relocation>
                 <relocation>
                   <pattern>io.microraft</pattern>
                   <shadedPattern>orrery.shaded.microraft</shadedPattern>
+                </relocation>
+                <!-- Chicory's version. The copy in orrery.shaded.asm has only the classes that Orrery uses. -->
+                <relocation>
+                  <pattern>org.objectweb.asm</pattern>
+                  <shadedPattern>orrery.shaded.chicory.asm</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.slf4j</pattern>
+                  <shadedPattern>orrery.shaded.slf4j</shadedPattern>
+                </relocation>
+                <!-- The system property that selects the user's logger. -->
+                <relocation>
+                  <pattern>slf4j.provider</pattern>
+                  <shadedPattern>orrery.shaded.slf4j.provider</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.snakeyaml</pattern>
+                  <shadedPattern>orrery.shaded.snakeyaml</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>picocli</pattern>
+                  <shadedPattern>orrery.shaded.picocli</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>tools.jackson</pattern>
+                  <shadedPattern>orrery.shaded.jackson</shadedPattern>
+                </relocation>
+                <!-- The plugin renames the classes of multi-release jars, but does not move their files. JarIT finds a missing entry. -->
+                <relocation>
+                  <pattern>META-INF/versions/21/com/dynatrace/hash4j</pattern>
+                  <shadedPattern>META-INF/versions/21/orrery/shaded/hash4j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>META-INF/versions/25/com/dynatrace/hash4j</pattern>
+                  <shadedPattern>META-INF/versions/25/orrery/shaded/hash4j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>META-INF/versions/17/tools/jackson</pattern>
+                  <shadedPattern>META-INF/versions/17/orrery/shaded/jackson</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>META-INF/versions/21/tools/jackson</pattern>
+                  <shadedPattern>META-INF/versions/21/orrery/shaded/jackson</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>META-INF/versions/23/tools/jackson</pattern>
+                  <shadedPattern>META-INF/versions/23/orrery/shaded/jackson</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

@@ -28,6 +28,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- MicroRaft logs to SLF4J. To see its log, use slf4j-simple or Logback instead. -->
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <version>2.0.20</version>
+      <scope>runtime</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -36,7 +43,7 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
       </plugin>
-      <!-- Writes target/microraft.jar, for the CLASSPATH. -->
+      <!-- Copies the libraries to target/lib, for the CLASSPATH. -->
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <version>3.11.0</version>
@@ -47,8 +54,8 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>microraft</includeArtifactIds>
-              <outputDirectory>${project.build.directory}</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <stripVersion>true</stripVersion>
               <overWriteReleases>true</overWriteReleases>
             </configuration>

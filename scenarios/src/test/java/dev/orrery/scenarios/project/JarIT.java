@@ -54,20 +54,31 @@ final class JarIT {
             assertEquals(List.of(), names.stream().filter(JarIT::isOfAPart).toList());
             assertEquals("true", jar.getManifest().getMainAttributes().getValue("Multi-Release"));
             // Both jackson-core and the YAML module declare one, and the jar must contain both.
-            assertEquals(2, lines(jar, "META-INF/services/tools.jackson.core.TokenStreamFactory"));
+            assertEquals(2, lines(jar, "META-INF/services/orrery.shaded.jackson.core.TokenStreamFactory"));
         }
     }
 
     @Test
-    void jarCannotReplaceTheMicroRaftOfAUser() throws IOException {
-        try (JarFile jar = new JarFile(ProjectFiles.jar().toFile())) {
-            assertEquals(
-                    List.of(),
-                    jar.stream()
-                            .map(ZipEntry::getName)
-                            .filter(name -> name.startsWith("io/microraft/"))
-                            .toList());
-        }
+    void jarCannotReplaceAClassOrAResourceOfAUser() throws IOException {
+        // The API has the types of the last four.
+        String own = "(META-INF|dev/orrery|orrery/shaded|org/(jfree|HdrHistogram|jspecify|apiguardian))/.*";
+
+        assertEquals(
+                List.of(),
+                files().stream()
+                        .map(name -> name.replaceFirst("^META-INF/versions/\\d+/", ""))
+                        .filter(name -> !name.matches(own))
+                        .limit(5)
+                        .toList());
+    }
+
+    @Test
+    void jarRegistersNoServiceWithALibraryOfAUser() throws IOException {
+        assertEquals(
+                List.of(),
+                files().stream()
+                        .filter(name -> name.matches("META-INF/services/(?!dev\\.orrery\\.|orrery\\.shaded\\.).*"))
+                        .toList());
     }
 
     @Test
@@ -128,6 +139,15 @@ final class JarIT {
                 new Program(Stream.concat(run, Stream.of(options)).toList(), folder, Map.of()).run();
         assertEquals(0, outcome.exitCode(), outcome::err);
         return outcome.out();
+    }
+
+    private static List<String> files() throws IOException {
+        try (JarFile jar = new JarFile(ProjectFiles.jar().toFile())) {
+            return jar.stream()
+                    .filter(entry -> !entry.isDirectory())
+                    .map(ZipEntry::getName)
+                    .toList();
+        }
     }
 
     private static boolean isOfAPart(String name) {
