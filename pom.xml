@@ -36,6 +36,7 @@
     <module>sim-core/maelstrom</module>
     <module>algorithms/real</module>
     <module>scenarios/hosts/services</module>
+    <module>scenarios/hosts/default-junit</module>
     <module>scenarios/hosts/junit</module>
     <module>scenarios/hosts/programs</module>
     <module>scenarios/extras/bench</module>

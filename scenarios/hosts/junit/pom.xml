@@ -38,11 +38,11 @@
       <groupId>dev.orrery</groupId>
       <artifactId>services</artifactId>
     </dependency>
-    <!-- Surefire adds the engine of the same version. -->
+    <!-- The JUnit API. A direct dependency would override the user's version. -->
     <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter-api</artifactId>
-      <version>${junit.version}</version>
+      <groupId>dev.orrery</groupId>
+      <artifactId>default-junit</artifactId>
+      <version>${project.version}</version>
     </dependency>
     <!-- Runs tests that must fail, to see their messages. -->
     <dependency>

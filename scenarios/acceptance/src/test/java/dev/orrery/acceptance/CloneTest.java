@@ -31,6 +31,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Does what a new user does: clones the project, starts the program, installs the libraries, and runs a copy of each example. */
@@ -133,6 +134,34 @@ final class CloneTest {
                 .out();
 
         assertTrue(out.contains("junit-jupiter-engine-" + version + ".jar") && out.contains("2 seeds passed"), out);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "junit-jupiter, 6.1.3, false",
+        "junit-jupiter, 6.1.3, true",
+        "junit-jupiter, 5.9.3, false",
+        "junit-jupiter-engine, 6.1.3, false"
+    })
+    void declaredJUnitReplacesTheDefaultWithoutABom(String artifact, String version, boolean isFirst) throws Exception {
+        String name = String.join("-", artifact, version, String.valueOf(isFirst));
+        clone.succeeds(clone.home(), "cp -R 'a clone/examples/junit-store' " + name);
+        Path pom = clone.home().resolve(name).resolve("pom.xml");
+        String junit = """
+                <dependency>
+                  <groupId>org.junit.jupiter</groupId><artifactId>%s</artifactId><version>%s</version><scope>test</scope>
+                </dependency>""".formatted(artifact, version);
+        String text = Files.readString(pom);
+        Files.writeString(
+                pom,
+                isFirst
+                        ? text.replace("<dependencies>", "<dependencies>" + junit)
+                        : text.replace("</dependencies>", junit + "</dependencies>"));
+
+        String out = clone.succeeds(clone.home().resolve(name), "mvn -B -X test -Dorrery.seeds=2")
+                .out();
+
+        assertTrue(out.contains("junit-jupiter-api-" + version + ".jar") && out.contains("2 seeds passed"), out);
     }
 
     private static DynamicNode commands(Path example) throws IOException {
