@@ -63,7 +63,9 @@
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/play/WorkloadRun.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/play/PlayedRun.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/measure/MeasuredRun.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/result/Measured.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/judge/JudgedRun.java</include>
+        <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/judge/OpenQuestions.java</include>
         <include>scenarios/runs/src/main/java/dev/orrery/scenarios/run/advise/Advice.java</include>
         <include>sim-core/src/main/java/dev/orrery/sim/engine/EventLoop.java</include>
         <include>sim-core/src/main/java/dev/orrery/sim/runtime/Dispatch.java</include>

@@ -21,10 +21,7 @@ public final class CommandLineRun {
     public static Outcome orrery(String... words) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exitCode = Orrery.commandLine(words)
-                .setOut(new PrintWriter(out))
-                .setErr(new PrintWriter(err))
-                .execute(words);
+        int exitCode = Orrery.execute(words, new PrintWriter(out), new PrintWriter(err));
         return new Outcome(exitCode, lines(out), lines(err));
     }
 

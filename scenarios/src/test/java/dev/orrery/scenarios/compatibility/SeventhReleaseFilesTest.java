@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import dev.orrery.scenarios.folder.Fingerprint;
-import dev.orrery.scenarios.folder.SavedRun;
+import dev.orrery.scenarios.output.Fingerprint;
+import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.ImpactPeriod;
 import dev.orrery.scenarios.result.RunDetails;
 import java.io.IOException;

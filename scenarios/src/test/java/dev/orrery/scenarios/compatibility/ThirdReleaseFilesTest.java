@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.cli.CommandLineRun.Outcome;
-import dev.orrery.scenarios.corpus.Corpus;
+import dev.orrery.scenarios.regression.Corpus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -101,12 +101,17 @@ public final class Orrery {
         System.setOut(System.err);
         NodeOutput.install();
         try {
-            int exitCode = commandLine(args).setOut(out).setErr(err).execute(args);
+            int exitCode = execute(args, out, err);
             err.flush();
             return out.checkError() ? unprinted(exitCode, err) : exitCode;
         } catch (RuntimeException | Error error) {
             return ExecutionErrorHandler.report(error, err);
         }
+    }
+
+    /** Runs one command in this process, and returns its exit code. */
+    public static int execute(String[] args, PrintWriter out, PrintWriter err) {
+        return commandLine(args).setOut(out).setErr(err).execute(args);
     }
 
     /** Returns the exit code after output was lost: an error, unless the reader has ended, as {@code head} does. */
@@ -142,7 +147,7 @@ public final class Orrery {
      * Returns the command line for some arguments. If the first one is a command, only this command is registered, since picocli
      * takes time to analyse each. Otherwise all commands are registered with their descriptions alone, for the help.
      */
-    public static CommandLine commandLine(String[] args) {
+    static CommandLine commandLine(String[] args) {
         Class<?> named = args.length == 0 ? null : named(args[0]);
         return named == null ? commandLine(COMMANDS, false) : commandLine(List.of(named), true);
     }

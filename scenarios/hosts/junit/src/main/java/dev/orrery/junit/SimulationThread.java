@@ -23,6 +23,7 @@ final class SimulationThread extends Thread implements Progress {
             "sun.",
             "dev.orrery.sim.",
             "dev.orrery.scenarios.",
+            "dev.orrery.services.",
             "dev.orrery.programs.",
             "dev.orrery.supervisor.",
             "dev.orrery.tcp.");

@@ -132,7 +132,7 @@ final class ForeignWords {
     private static final String ADVICE = """
             scenario | api-version kind metadata spec | a scenario is not a Kubernetes resource: write name, system, workload and \
             faults at the top, such as faults: [{delay: {by: 100ms}, at: 5s, for: 10s}]
-            scenario | services | services cannot run here: use the command line
+            scenario | services | this build of Orrery cannot run services: use the full program, orrery.jar
             scenario | test | a test needs programs to test: write services instead of system and workload
             services | system workload checks thresholds goals | with services, your test sends the requests and checks the results: remove this key
             services | heal | all faults are healed at the end of the duration: remove this key

@@ -141,10 +141,7 @@ final class MaelstromCommand extends Subcommand {
     }
 
     private int orrery(PrintWriter output, String... arguments) {
-        return Orrery.commandLine(arguments)
-                .setOut(output)
-                .setErr(spec.commandLine().getErr())
-                .execute(arguments);
+        return Orrery.execute(arguments, output, spec.commandLine().getErr());
     }
 
     /** Returns the command line that runs the scenario. */
