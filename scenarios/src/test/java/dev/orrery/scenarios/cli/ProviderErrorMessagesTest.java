@@ -47,7 +47,7 @@ final class ProviderErrorMessagesTest {
         String failing = explain(Failing.class.getName());
         assertEquals(
                 Failing.class.getName()
-                        + ", which cannot be instantiated: java.lang.IllegalStateException: no settings at",
+                        + ", which cannot be instantiated: java.lang.IllegalStateException: no settings, at",
                 failing == null ? null : failing.replaceFirst(" at .*", " at"));
     }
 

@@ -96,7 +96,6 @@ final class ProviderErrorMessages {
             return "needs the class " + String.valueOf(root.getMessage()).replace('/', '.')
                     + ", which is not on the class path";
         }
-        String where = root == null || root.getStackTrace().length == 0 ? "" : " at " + root.getStackTrace()[0];
-        return "cannot be instantiated: " + (root == null ? message : root + where);
+        return "cannot be instantiated: " + (root == null ? message : BrokenInvariant.describe(root));
     }
 }
