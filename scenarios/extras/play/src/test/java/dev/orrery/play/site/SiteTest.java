@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.play.PlayPage;
 import dev.orrery.scenarios.play.PlaySite;
-import dev.orrery.scenarios.output.FolderException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
