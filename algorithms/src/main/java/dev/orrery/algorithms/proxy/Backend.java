@@ -16,7 +16,7 @@ import dev.orrery.sim.node.Server;
 import dev.orrery.sim.node.StatePanel;
 import dev.orrery.sim.system.Options;
 import dev.orrery.sim.time.Durations;
-import java.util.LinkedHashSet;
+import dev.orrery.sim.workload.CacheEntry;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,11 +34,8 @@ final class Backend implements Server, CpuDemand {
     private final Pool pool;
     private final @Nullable ServerConfig config;
     private final Traffic traffic;
-    private final long cacheSize;
+    private final LruCache cache;
     private final long missNanos;
-
-    /** The cached keys, the least recently used first. */
-    private final Set<String> cache = new LinkedHashSet<>();
 
     /** The lookups of the requests that have a core, by attempt. */
     private final Map<Integer, Lookup> started = new TreeMap<>();
@@ -46,13 +43,13 @@ final class Backend implements Server, CpuDemand {
     /** The attempts that have a core, and get an error. */
     private final Set<Integer> failing = new TreeSet<>();
 
-    Backend(Host host, List<NodeId> proxies, Pool pool, Options options, Traffic traffic) {
+    Backend(Host host, List<NodeId> proxies, Pool pool, Options options, Traffic traffic, List<CacheEntry> cached) {
         this.host = host;
         this.proxies = proxies;
         this.pool = pool;
         this.config = pool.servers.get(host.self());
         this.traffic = traffic;
-        this.cacheSize = options.get(ProxyOptions.CACHE_SIZE);
+        this.cache = new LruCache(options.get(ProxyOptions.CACHE_SIZE), cached);
         this.missNanos = options.get(ProxyOptions.MISS_COST);
     }
 
@@ -94,13 +91,14 @@ final class Backend implements Server, CpuDemand {
             failing.add(forward.attempt());
             return 0;
         }
-        Lookup lookup = lookUp(forward.request().key());
+        Lookup lookup = cache.lookUp(forward.request());
         started.put(forward.attempt(), lookup);
         return workNanos(forward, lookup, configuredNanos);
     }
 
     private long workNanos(Forward forward, Lookup lookup, long configuredNanos) {
-        long nanos = Durations.plus(forward.request().workOr(configuredNanos), lookup == Lookup.MISS ? missNanos : 0);
+        long usual = forward.request().workOr(configuredNanos);
+        long nanos = lookup == Lookup.MISS ? forward.request().missOr(Durations.plus(usual, missNanos)) : usual;
         long percent = config == null ? 100 : config.workPercent();
         return percent == 100 ? nanos : Math.min(nanos, Long.MAX_VALUE / (percent + 1)) * percent / 100;
     }
@@ -108,13 +106,6 @@ final class Backend implements Server, CpuDemand {
     @Override
     public boolean sharesCores() {
         return config != null && config.sharesCores();
-    }
-
-    private Lookup lookUp(String key) {
-        if (cacheSize == 0 || key.isEmpty()) {
-            return Lookup.NONE;
-        }
-        return cache.contains(key) ? Lookup.HIT : Lookup.MISS;
     }
 
     @Override
@@ -129,7 +120,7 @@ final class Backend implements Server, CpuDemand {
                 return;
             }
             // Without a CPU model, work still takes time, but nothing waits for it.
-            Lookup lookup = lookUp(forward.request().key());
+            Lookup lookup = cache.lookUp(forward.request());
             host.after("work", workNanos(forward, lookup, 0), () -> respond(forward, lookup, reply));
         }
     }
@@ -141,7 +132,7 @@ final class Backend implements Server, CpuDemand {
 
     private void respond(Forward forward, Lookup lookup, Reply reply) {
         if (lookup != Lookup.NONE) {
-            store(forward.request().key());
+            cache.store(forward.request().entry(), forward.request().entrySize());
         }
         if (lookup == Lookup.MISS) {
             host.note("cache-miss");
@@ -149,16 +140,8 @@ final class Backend implements Server, CpuDemand {
         reply.with(new Served(forward.request().argument(), lookup));
     }
 
-    private void store(String key) {
-        cache.remove(key);
-        cache.add(key);
-        if (cache.size() > cacheSize) {
-            cache.remove(cache.iterator().next());
-        }
-    }
-
     @Override
     public void describe(StatePanel panel) {
-        panel.show("cached keys", cache.size());
+        panel.show("cached keys", cache.entries());
     }
 }

@@ -9,7 +9,9 @@ import dev.orrery.sim.system.Options;
 import dev.orrery.sim.system.SystemHooks;
 import dev.orrery.sim.system.SystemHooks.DriverFeature;
 import dev.orrery.sim.system.SystemProvider;
+import dev.orrery.sim.workload.CacheEntry;
 import dev.orrery.sim.workload.shared.Requests;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,18 @@ import org.jspecify.annotations.Nullable;
 
 /** The system {@code load-balancer}: proxies in front of stateless servers. */
 public final class LoadBalancer implements SystemProvider, SystemHooks {
+    private final Map<Integer, List<CacheEntry>> warmCaches;
+
+    /** Creates the system with empty caches. */
+    public LoadBalancer() {
+        this(Collections.emptyMap());
+    }
+
+    /** Creates the system with entries in the caches, by the index of their node. Each list starts with the least recently used entry. */
+    public LoadBalancer(Map<Integer, List<CacheEntry>> warmCaches) {
+        this.warmCaches = new TreeMap<>(warmCaches);
+    }
+
     @Override
     public String name() {
         return "load-balancer";
@@ -130,7 +144,10 @@ public final class LoadBalancer implements SystemProvider, SystemHooks {
     @Override
     public Cluster cluster(List<NodeId> servers, Map<NodeId, Integer> weights, Options options) {
         return new ProxyCluster(
-                ServerConfig.of(new TreeMap<>(weights), options), fallibleServices(servers.size(), options), options);
+                ServerConfig.of(new TreeMap<>(weights), options),
+                fallibleServices(servers.size(), options),
+                options,
+                warmCaches);
     }
 
     private static Map<NodeId, Integer> equalWeights(List<NodeId> servers) {

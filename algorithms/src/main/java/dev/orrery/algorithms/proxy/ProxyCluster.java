@@ -14,11 +14,14 @@ import dev.orrery.sim.system.Client;
 import dev.orrery.sim.system.Cluster;
 import dev.orrery.sim.system.ClusterHooks;
 import dev.orrery.sim.system.Options;
+import dev.orrery.sim.workload.CacheEntry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The proxies, backends and clients of one run. */
@@ -28,7 +31,15 @@ final class ProxyCluster implements Cluster, ClusterHooks {
     private final Options options;
     private final Traffic traffic = new Traffic();
 
-    ProxyCluster(List<ServerConfig> servers, List<String> proxyNames, Options options) {
+    /** The contents of the caches that have not started yet, by the index of their node. */
+    private final Map<Integer, List<CacheEntry>> warmCaches;
+
+    ProxyCluster(
+            List<ServerConfig> servers,
+            List<String> proxyNames,
+            Options options,
+            Map<Integer, List<CacheEntry>> warmCaches) {
+        this.warmCaches = new TreeMap<>(warmCaches);
         this.pool = new Pool(servers, options, traffic);
         this.options = options;
         proxyNames.forEach(name -> proxies.add(new NodeId(servers.size() + proxies.size(), name)));
@@ -37,7 +48,9 @@ final class ProxyCluster implements Cluster, ClusterHooks {
     @Override
     public Process server(Host host) {
         pool.countShare(host.self());
-        return new Backend(host, proxies, pool, options, traffic);
+        List<CacheEntry> cached =
+                Objects.requireNonNullElse(warmCaches.remove(host.self().index()), List.of());
+        return new Backend(host, proxies, pool, options, traffic, cached);
     }
 
     @Override

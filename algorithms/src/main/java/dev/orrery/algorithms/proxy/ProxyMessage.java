@@ -17,6 +17,25 @@ sealed interface ProxyMessage extends Message {
         long workOr(long nanos) {
             return argument.size() > 1 ? argument.get(1) : nanos;
         }
+
+        /** Returns the request's own service time for a cache miss if it has one, and otherwise the given time. */
+        long missOr(long nanos) {
+            return describesEntry() ? argument.get(2) : nanos;
+        }
+
+        /** Returns the name of the response in a cache. */
+        String entry() {
+            return describesEntry() ? LruCache.name(argument.get(3)) : key;
+        }
+
+        /** Returns the space that the response needs in a cache; 0 if it is never cached. */
+        long entrySize() {
+            return describesEntry() ? argument.get(4) : key.isEmpty() ? 0 : 1;
+        }
+
+        private boolean describesEntry() {
+            return argument.size() > 4;
+        }
     }
 
     /** A request from a proxy to a backend, with its index among the attempts on that backend. */

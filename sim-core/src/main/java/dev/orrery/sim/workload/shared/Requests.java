@@ -15,7 +15,8 @@ import java.util.List;
 
 /**
  * The workload {@code requests}: independent requests that change nothing, such as HTTP GET requests. The argument of a request is a list
- * with a unique ID and, if it is known, the service time in nanoseconds.
+ * with a unique ID and, as far as they are known, the service time in nanoseconds, the service time of a cache miss, and the number and size
+ * of the cache entry.
  *
  * @param arrivals the requests to replay, in the order of time; empty to generate requests from the rate and the keys
  */
@@ -86,11 +87,20 @@ public record Requests(List<TimedRequest> arrivals) implements WorkloadProvider,
         public Invocation next(int client, long ordinal, RandomStream random) {
             TimedRequest request = arrivals.get((int) ordinal);
             return new Invocation(
-                    OPERATION,
-                    request.key().isEmpty() ? null : request.key(),
-                    request.workNanos() == TimedRequest.NO_WORK
-                            ? List.of(ordinal + 1)
-                            : List.of(ordinal + 1, request.workNanos()));
+                    OPERATION, request.key().isEmpty() ? null : request.key(), argument(ordinal + 1, request));
+        }
+
+        private static List<Long> argument(long id, TimedRequest request) {
+            TimedRequest.Cached cached = request.cached();
+            if (cached != null) {
+                return List.of(
+                        id,
+                        request.workNanos(),
+                        cached.missNanos(),
+                        cached.entry().id(),
+                        cached.entry().size());
+            }
+            return request.workNanos() == TimedRequest.NO_WORK ? List.of(id) : List.of(id, request.workNanos());
         }
     }
 }

@@ -77,7 +77,9 @@ final class ArrivalKeys {
                             ? requests.arrivals()
                             : null,
                     "For the requests workload: the requests to replay, instead of a rate and keys. Each has its arrival time, its"
-                            + " service time (- for cpu.service-time), and its key. A log file is stored in this form.")
+                            + " service time (- for cpu.service-time), and its key. A log file is stored in this form. In front of caches, the service"
+                            + " time can be HIT|MISS|ENTRY|SIZE: the times of a hit and of a miss, the number of the cache entry, and its size in the unit of"
+                            + " cache-size, or 0 if it is never cached.")
             .defaultDescription("requests are generated")
             .examples("[7ms 94ms /cart, 22ms - /home]", "{file: access.log}")
             .exampleFrame("system: load-balancer\nworkload: {name: requests, …}");
