@@ -338,8 +338,9 @@ final class Proxy implements Server {
                                     .filter(each -> each.config.isPrimary() && each.isAvailable())
                                     .count()
                             > 1;
-            return options.get(ProxyOptions.REDISPATCH)
-                    && (retriesLeft == 1 || !server.isAvailable() || hasAlternative);
+            long interval = options.get(ProxyOptions.REDISPATCH_INTERVAL);
+            boolean isDue = interval == 0 ? retriesLeft == 1 : exchange.tried().size() % interval == 0;
+            return options.get(ProxyOptions.REDISPATCH) && (isDue || !server.isAvailable() || hasAlternative);
         }
     }
 }

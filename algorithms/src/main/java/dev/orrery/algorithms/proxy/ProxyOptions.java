@@ -128,7 +128,15 @@ final class ProxyOptions {
                     "redispatch",
                     true,
                     "Whether a retry may go to another server, as with HAProxy's option redispatch. With hashing, only the"
-                            + " last retry does.")
+                            + " retries of redispatch-interval do.")
+            .ignoredWith("rules", "nginx");
+
+    static final Option<Long> REDISPATCH_INTERVAL = Option.count(
+                    "redispatch-interval",
+                    0,
+                    0,
+                    1_000_000,
+                    "With N, every Nth retry goes to another server, as with HAProxy's option redispatch N. 0 means the last retry.")
             .ignoredWith("rules", "nginx");
 
     static final Option<Long> MAX_FAILS = Option.count(
@@ -208,6 +216,7 @@ final class ProxyOptions {
             RETRY_ON,
             NON_IDEMPOTENT,
             REDISPATCH,
+            REDISPATCH_INTERVAL,
             MAX_FAILS,
             FAIL_TIMEOUT,
             CHECK_INTERVAL,

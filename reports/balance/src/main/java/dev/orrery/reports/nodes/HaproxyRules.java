@@ -4,12 +4,14 @@ import dev.orrery.algorithms.hashing.Server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A reader of the policy, timeouts, retries, health checks and rewrites of an HAProxy backend. */
 record HaproxyRules(ProxyRules rules) {
+    private static final String INTERVAL = "redispatch-interval";
     private static final Map<String, String> POLICIES = Map.of(
             "", "round-robin",
             "roundrobin", "round-robin",
@@ -71,7 +73,10 @@ record HaproxyRules(ProxyRules rules) {
             rules.count(line, last).ifPresent(factor -> rules.options.put("balance-factor", factor));
         } else if (text.matches("(no )?(option )?redispatch( .*)?")) {
             rules.options.put("redispatch", String.valueOf(!text.startsWith("no") && !last.equals("0")));
-            if (!last.matches("redispatch|0|-1")) {
+            rules.options.remove(INTERVAL);
+            if (last.matches("-?[1-9]\\d{0,5}")) {
+                rules.options.put(INTERVAL, last);
+            } else if (!last.matches("redispatch|0")) {
                 rules.omit(line, "redispatch " + last);
             }
         } else if (text.startsWith("retry-on ")) {
@@ -161,10 +166,21 @@ record HaproxyRules(ProxyRules rules) {
         if (rules.options.remove("retry-on", "")) {
             rules.options.put("retries", "0");
         }
+        resolveRedispatchInterval();
         if (!rules.options.containsKey("check-interval")) {
             rules.options.remove("check");
 
             rules.options.remove("check-timeout");
+        }
+    }
+
+    /** Converts a negative interval, which counts back from the last retry. The simulation's default is the last retry. */
+    private void resolveRedispatchInterval() {
+        int retries = Integer.parseInt(rules.options.getOrDefault("retries", "0"));
+        int given = Integer.parseInt(Objects.requireNonNullElse(rules.options.remove(INTERVAL), "-1"));
+        int interval = Math.abs(given < 0 ? retries + 1 + given : given);
+        if (interval != retries && interval > 0) {
+            rules.options.put(INTERVAL, String.valueOf(interval));
         }
     }
 

@@ -25,7 +25,7 @@ public final class ProxyRules {
     public enum Failover {
         /** The balancer treats the server as down. */
         DETECTED,
-        /** The server stays in the table, and HAProxy chooses again for the last retry. */
+        /** The server stays in the table, and HAProxy chooses again for a retry. */
         REDISPATCHED,
         /** The requests fail. */
         NONE
@@ -168,7 +168,9 @@ public final class ProxyRules {
         boolean retries = !"0".equals(options.get("retries"))
                 && options.getOrDefault("retry-on", "any").matches("any|.*refused.*");
         if (flags.contains("unchecked")) {
-            return retries && "true".equals(options.get("redispatch")) ? Failover.REDISPATCHED : Failover.NONE;
+            boolean isDue = Integer.parseInt(options.getOrDefault("redispatch-interval", "0"))
+                    <= Integer.parseInt(options.getOrDefault("retries", "0"));
+            return retries && isDue && "true".equals(options.get("redispatch")) ? Failover.REDISPATCHED : Failover.NONE;
         }
         return flags.contains("max-fails=0") && !retries ? Failover.NONE : Failover.DETECTED;
     }
