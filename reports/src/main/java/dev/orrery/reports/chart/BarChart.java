@@ -6,6 +6,7 @@ import dev.orrery.reports.plot.BarPlot.Expected;
 import dev.orrery.reports.plot.BarPlot.Group;
 import dev.orrery.reports.plot.Hue;
 import java.awt.Graphics2D;
+import java.awt.Paint;
 import java.awt.geom.Rectangle2D;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -87,7 +88,14 @@ final class BarChart {
     }
 
     private BarRenderer renderer() {
-        BarRenderer renderer = bars.isStacked() ? new StackedBarRenderer() : new BarRenderer();
+        BarRenderer renderer = bars.isStacked()
+                ? new StackedBarRenderer()
+                : new BarRenderer() {
+                    @Override
+                    public Paint getItemPaint(int group, int thing) {
+                        return theme.paint(bars.style(group, thing));
+                    }
+                };
         renderer.setBarPainter(new StandardBarPainter());
         renderer.setShadowVisible(false);
         renderer.setItemMargin(0);

@@ -90,7 +90,7 @@ final class BarsFigure {
                             + " " + plot.y().label();
             double from = along.atOrStart(plot.base(thing, group));
             double to = along.atOrStart(plot.end(thing, group));
-            rect(plot.style(group), across(thing, group, 0), across(thing, group, 1), from, to, tooltip);
+            rect(plot.style(group, thing), across(thing, group, 0), across(thing, group, 1), from, to, tooltip);
         }
     }
 

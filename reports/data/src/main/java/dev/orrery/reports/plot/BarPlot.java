@@ -7,7 +7,9 @@ import dev.orrery.reports.plot.Style.Pen;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +88,12 @@ public record BarPlot(
         return Area.plain(own == null ? Hue.ofSeries(group) : own, isStacked ? 1 : 0.8);
     }
 
+    /** Returns the style of one bar. */
+    public Area style(int group, int thing) {
+        Area plain = style(group);
+        return groups.get(group).hatched().contains(thing) ? new Area(plain.hue(), Style.Texture.HATCHED, 1) : plain;
+    }
+
     @Override
     public List<LegendEntry> legend() {
         List<LegendEntry> legend = new ArrayList<>();
@@ -109,22 +117,32 @@ public record BarPlot(
                 .anyMatch(value -> Double.isFinite(value) && value != 0);
     }
 
-    /** Bars of one colour, which follows from the group's index if {@code hue} is null. */
+    /** Bars of one colour, which follows from the group's index if {@code hue} is null. The bars at the indices in {@code hatched} stand out. */
     public record Group(
-            String name, List<Double> values, @Nullable Hue hue) {
+            String name, List<Double> values, @Nullable Hue hue, List<Integer> hatched) {
         /** Creates a group with the default colour. */
         public Group(String name, List<Double> values) {
-            this(name, values, null);
+            this(name, values, null, List.of());
         }
 
         /** Returns this group with a fixed colour. */
         public Group coloured(Hue fixed) {
-            return new Group(name, values, fixed);
+            return new Group(name, values, fixed, hatched);
+        }
+
+        /** Returns this group with the bars at some indices hatched. */
+        public Group hatchedAt(IntPredicate isHatched) {
+            return new Group(
+                    name,
+                    values,
+                    hue,
+                    IntStream.range(0, values.size()).filter(isHatched).boxed().toList());
         }
 
         /** Keeps a copy. */
         public Group {
             values = List.copyOf(values);
+            hatched = List.copyOf(hatched);
         }
 
         /** Returns a group with a bar for each thing. */
