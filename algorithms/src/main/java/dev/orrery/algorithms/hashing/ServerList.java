@@ -72,6 +72,11 @@ public final class ServerList {
         return members;
     }
 
+    /** Returns the lines of the configuration after an edit that leaves these members. Servers keep their IDs. */
+    public List<Server> edited(Members next) {
+        return with(next).servers;
+    }
+
     /** Returns a list in which each name occurs once, with its highest weight. It is up if any of its lines is. */
     ServerList distinct() {
         Map<String, Server> merged = new LinkedHashMap<>();

@@ -3,6 +3,7 @@ package dev.orrery.reports.balance;
 import dev.orrery.reports.latency.LogFindings;
 import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.RequestReader;
+import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.queueing.ServerLog;
 import dev.orrery.reports.text.Format;
 import dev.orrery.sim.history.ControlCharacters;
@@ -11,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The conditions under which a replay predicts a real pool. Each is tested against the log or the configuration. */
@@ -19,6 +21,7 @@ enum Assumption {
     INDEPENDENT_SERVERS,
     STEADY_SERVERS,
     OPEN_ARRIVALS,
+    FULL_CACHES,
     KEYS_CAN_MOVE;
 
     /** The multiple of the log's concurrent requests at which a pool is overloaded, whatever limits its connections. */
@@ -58,11 +61,19 @@ enum Assumption {
                     "The clients seem to wait for their responses, as in a load test with a fixed number of users, so they would slow down"
                             + " instead of overloading the pool. The effects of changes are therefore unknown.");
         }
+        boolean isCold = comparison.baseline().hits().isLowerBound();
+        if (isCold) {
+            broken.put(
+                    FULL_CACHES,
+                    "The log does not fill the caches, so the hit rates are lower bounds, and the origin load is unknown. Use a longer log.");
+        }
         if (!comparison.input.isHypothetical()
-                && comparison.results.get(0).policy().endsWith("hash")) {
+                && comparison.own().hashing() != null
+                && (isCold || comparison.caches == null)) {
             broken.put(
                     KEYS_CAN_MOVE,
-                    "Keep hashing: the log does not show what a key costs on another server, so each latency with moved keys is only a lower bound.");
+                    "The log does not show what a key costs on another server, so each latency with moved keys is only a lower bound."
+                            + (isCold ? "" : " If the servers are caches, add --cache-size."));
         }
         return broken;
     }
@@ -70,17 +81,10 @@ enum Assumption {
     /** Returns the inputs that the replay omits, each with a fix. */
     private static List<String> notSimulated(PolicyComparison comparison) {
         List<String> inputs = new ArrayList<>();
-        List<String> omitted = new ArrayList<>(comparison.input.group().rules().omitted());
-        int limit = comparison.input.group().rules().maxConnections();
-        if (limit < MIN_HEADROOM * comparison.settings.window().peakConcurrency()) {
-            omitted.add("'maxconn " + limit + "'");
-        }
-        if (!omitted.isEmpty()) {
-            inputs.add("it omits " + ControlCharacters.escape(String.join(", ", omitted))
-                    + " (to predict the pool without that, remove it from a copy of the configuration)");
-        }
-        if (comparison.input.then() != null) {
-            inputs.add("it omits --then (specify those servers with --nodes instead)");
+        omitted(comparison, comparison.input.group(), "the configuration").ifPresent(inputs::add);
+        PoolConfig planned = comparison.input.planned();
+        if (planned != null && !planned.group().equals(comparison.input.group())) {
+            omitted(comparison, planned.group(), "the file of --then").ifPresent(inputs::add);
         }
         long upgraded = comparison.settings.window().upgraded;
         if (upgraded > 0) {
@@ -88,6 +92,18 @@ enum Assumption {
                     + " (to predict the pool without them, remove the lines with status 101 from a copy of the log)");
         }
         return inputs;
+    }
+
+    private static Optional<String> omitted(PolicyComparison comparison, NodeGroup group, String source) {
+        List<String> omitted = new ArrayList<>(group.rules().omitted());
+        int limit = group.rules().maxConnections();
+        if (limit < MIN_HEADROOM * comparison.settings.window().peakConcurrency()) {
+            omitted.add("'maxconn " + limit + "'");
+        }
+        return omitted.isEmpty()
+                ? Optional.empty()
+                : Optional.of("it omits " + ControlCharacters.escape(String.join(", ", omitted))
+                        + " (to predict the pool without that, remove it from a copy of " + source + ")");
     }
 
     /** Returns whether the capacity that the model infers rests on this assumption. */

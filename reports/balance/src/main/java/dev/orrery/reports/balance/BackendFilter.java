@@ -1,5 +1,7 @@
 package dev.orrery.reports.balance;
 
+import static dev.orrery.reports.balance.LoggedServers.MIN_AGREEMENT;
+
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.input.Anomalies;
 import dev.orrery.reports.log.LogField;
@@ -17,12 +19,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** A filter for the logged requests of one upstream or backend. It also compares the logged servers with the predicted servers. */
 final class BackendFilter {
     private static final int MAX_COMPARED = 100_000;
-    private static final double MIN_AGREEMENT = 0.99;
 
     private final NodeGroup group;
     private final Map<String, String> servers;
@@ -30,17 +33,18 @@ final class BackendFilter {
     private final boolean keepsAll;
     private final long maxCompared;
 
-    /** The number of requests that the log gives each server, by its configured name if it has one. */
-    final Map<String, Long> served = new LinkedHashMap<>();
+    /** The servers in the log, by their configured names if they have one. */
+    final LoggedServers logged = new LoggedServers();
+
+    /** The number of requests for each address that the configuration does not list. */
+    private final Map<String, Long> unlisted = new LinkedHashMap<>();
 
     /** The configured name for a logged server, or else the logged name. */
     final Memo<String> serverOf;
 
     private long kept;
     private long skipped;
-    private long unknown;
-    private long compared;
-    private long predicted;
+    private long hashed;
     private long unrouted;
     private long keyless;
 
@@ -59,10 +63,7 @@ final class BackendFilter {
         maxCompared = group.caveats().isEmpty() ? MAX_COMPARED : Long.MAX_VALUE;
 
         servers = group.loggedNames();
-        serverOf = new Memo<>(logged -> {
-            group.matchByPort(logged, servers);
-            return servers.getOrDefault(logged, ControlCharacters.escape(logged));
-        });
+        serverOf = new Memo<>(name -> servers.getOrDefault(name, ControlCharacters.escape(name)));
     }
 
     boolean accepts(LoggedRequest request, String key, RequestReader log) {
@@ -92,20 +93,55 @@ final class BackendFilter {
         keyless += key.isEmpty() ? 1 : 0;
         unrouted += reach == Reach.MAYBE ? 1 : 0;
         if (!server.isEmpty()) {
-            boolean fits = served.size() < BalanceAnalysis.MAX_NODES || served.containsKey(server);
-            served.merge(fits ? server : "(other)", 1L, Long::sum);
+            logged.add(server, owner(key));
         }
-        if (!servers.containsKey(server)) {
-            unknown += hasPool || isBlind || isRejected ? 0 : 1;
-            return true;
-        }
-        if (placement != null && !key.isEmpty() && compared < maxCompared) {
-            compared++;
-
-            long hash = placement.hash(key.getBytes(StandardCharsets.ISO_8859_1));
-            predicted += placement.owner(hash).name().equals(server) ? 1 : 0;
+        if (!servers.containsKey(server) && !hasPool && !isBlind && !isRejected) {
+            unlisted.merge(server, 1L, Long::sum);
         }
         return true;
+    }
+
+    private @Nullable String owner(String key) {
+        if (placement == null || key.isEmpty() || hashed++ >= maxCompared) {
+            return null;
+        }
+        return placement
+                .owner(placement.hash(key.getBytes(StandardCharsets.ISO_8859_1)))
+                .name();
+    }
+
+    /**
+     * The servers of a configuration, once the log has shown their addresses.
+     *
+     * @param names the configured name of each logged address that had none
+     */
+    record Resolved(ChosenPlacement chosen, Map<String, String> names) {}
+
+    /** Resolves the host names, after the last request. The port of an address or the keys that it got show its name. */
+    Resolved resolve(ChosenPlacement chosen) {
+        Set<String> addresses = new TreeSet<>(logged.requests().keySet());
+        addresses.removeIf(servers::containsKey);
+        Map<String, String> names = logged.distinctNames(
+                addresses, address -> group.hostNameAt(address).or(() -> logged.ownerOfKeys(address)));
+        if (names.size() < addresses.size() && areTheServers(addresses, chosen)) {
+            unlisted.keySet().removeAll(addresses);
+            return new Resolved(chosen.at(List.copyOf(addresses)), Map.of());
+        }
+        logged.rename(names);
+        unlisted.keySet().removeAll(names.keySet());
+        return new Resolved(chosen, names);
+    }
+
+    /** Returns whether addresses can replace host names that do not matter without hashing. nginx makes a server of each address of a name. */
+    private boolean areTheServers(Set<String> addresses, ChosenPlacement chosen) {
+        int named = chosen.placement().members().size();
+        // With fewer addresses than names, a server may be idle. A planned name has an unknown number of addresses.
+        boolean areAll = chosen.then() == null ? addresses.size() >= named : addresses.size() == named;
+        return chosen.assumed() && areAll && group.hasOnlyEqualHostNames() && logged.areSteadyAddresses();
+    }
+
+    private long compared() {
+        return logged.compared(servers::containsKey);
     }
 
     /** Returns whether the log has requests, but only for other servers. */
@@ -115,7 +151,7 @@ final class BackendFilter {
 
     /** Returns whether nearly all requests were compared, and each went to the predicted server. */
     boolean confirmsPlacement() {
-        return compared > 0 && predicted == compared && compared >= MIN_AGREEMENT * kept;
+        return compared() > 0 && logged.predicted() == compared() && compared() >= MIN_AGREEMENT * kept;
     }
 
     List<String> notes() {
@@ -123,7 +159,7 @@ final class BackendFilter {
         if (skipped > 0) {
             notes.add("skipped " + Format.count(skipped, "request") + " that did not go to " + group.title());
         }
-        if (compared > 0 && predicted >= MIN_AGREEMENT * compared) {
+        if (compared() > 0 && logged.predicted() >= MIN_AGREEMENT * compared()) {
             notes.add(agreement());
         }
         return notes;
@@ -155,12 +191,13 @@ final class BackendFilter {
         if (kept > 0 && group.unlogged() != null) {
             warnings.add(group.unlogged());
         }
+        long unknown = unlisted.values().stream().mapToLong(count -> count).sum();
         if (unknown > tolerated) {
             warnings.add("counted " + Format.count(unknown, "request")
                     + " for addresses that the configuration does not list."
                     + " If they belong to another upstream, filter the log");
         }
-        if (predicted < MIN_AGREEMENT * compared) {
+        if (logged.predicted() < MIN_AGREEMENT * compared()) {
             warnings.add(agreement() + loggedLoad()
                     + ". Look for a rewrite or a server that was down. If the configuration has changed since,"
                     + " give the old file with --nodes and the new file with --then");
@@ -169,7 +206,7 @@ final class BackendFilter {
     }
 
     private String loggedLoad() {
-        Load load = placement == null ? null : Load.of(placement.members(), served);
+        Load load = placement == null ? null : Load.of(placement.members(), logged.requests());
         return load == null || load.total() == 0
                 ? ""
                 : ". In the log, " + load.mostLoaded() + " gets " + Format.times(load.maxOverMean())
@@ -177,7 +214,7 @@ final class BackendFilter {
     }
 
     private String agreement() {
-        return "the predicted server is the logged server for " + Format.count(predicted) + " of "
-                + Format.count(compared, "request");
+        return "the predicted server is the logged server for " + Format.count(logged.predicted()) + " of "
+                + Format.count(compared(), "request");
     }
 }

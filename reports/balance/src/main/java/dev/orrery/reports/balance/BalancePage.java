@@ -45,6 +45,9 @@ final class BalancePage {
         }
         if (simulation != null) {
             simulation(simulation);
+            if (report.hits != null) {
+                hitRates(report.hits);
+            }
         } else {
             page.headline(report.headline());
             page.markup()
@@ -79,7 +82,7 @@ final class BalancePage {
     }
 
     private void hitRates(HitRateReport hits) {
-        page.lead("hit-rate", "Hit rate");
+        page.lead("hit-rate", report.simulation() == null ? "Hit rate" : "Hit rate over the whole log");
         page.chart(hits.plot());
         hits.sheets().forEach(sheet -> table(sheet, MAX_ROWS));
         page.note("The origin load is the number of misses, as a multiple of the present number.");
@@ -92,19 +95,25 @@ final class BalancePage {
                 observed.load().mostLoaded());
         page.tile("requests, min/mean", times(observed.load().minOverMean()), "1.00x is the fair share");
         page.lead("load", "Logged load");
-        page.table(observed.sheet().table(Integer.MAX_VALUE));
+        page.table(observed.sheet(Integer.MAX_VALUE).table(Integer.MAX_VALUE));
     }
 
     private void simulation(SimulationReport simulation) {
-        List<String> headlines = simulation.headlines();
-        page.headline(headlines.get(0));
-        page.paragraph(String.join(" ", headlines.subList(1, headlines.size())));
+        List<String> conclusion = simulation.conclusion();
+        page.headline(conclusion.getFirst());
+        conclusion.stream()
+                .skip(1)
+                .forEach(sentence ->
+                        page.markup().open("p").element("strong", sentence).close());
         simulation.keyNumbers().forEach((name, value) -> page.tile(name, value, "with your policy"));
-        page.lead("simulation", "Predictions");
-        page.table(simulation.table());
+        page.lead("what-if", "What if");
+        page.table(simulation.whatIfTable());
+        simulation.plots().originLoad().ifPresent(page::chart);
+        page.section("simulation", "Each policy under each condition");
         if (simulation.claims().size() > 1) {
-            page.chart(simulation.plot());
+            page.chart(simulation.plots().latency());
         }
+        page.table(simulation.table());
         page.section("assumptions", "Model and fit");
         simulation
                 .basis()

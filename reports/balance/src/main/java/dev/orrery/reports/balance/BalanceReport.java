@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,17 @@ public final class BalanceReport {
                     Stream.concat(warnings.stream(), more.stream()).toList(),
                     doubts,
                     caveats);
+        }
+
+        /** Returns this source without the reasons that a simulation models. */
+        Origin simulated() {
+            Predicate<Caveat> applies = caveat -> !caveat.isSimulated();
+            return new Origin(
+                    command,
+                    notes,
+                    warnings,
+                    doubts.stream().filter(applies).toList(),
+                    caveats.stream().filter(applies).toList());
         }
     }
 
@@ -84,7 +96,16 @@ public final class BalanceReport {
         tables = new BalanceTables(analysis);
         findings = new Findings(analysis);
         for (LoadLimit threshold : thresholds) {
-            threshold.check(analysis, observed, hitRates).forEach(result -> verdicts.add(result.within(origin)));
+            // A bounded load has no hit rate without a simulation.
+            if (threshold.isHitRate() && hitRates == null && simulation != null) {
+                threshold
+                        .check(analysis, observed, simulation.hitRates())
+                        .forEach(result -> verdicts.add(result.within(origin.simulated())));
+            } else {
+                threshold
+                        .check(analysis, observed, hitRates == null ? List.of() : hitRates.judged())
+                        .forEach(result -> verdicts.add(result.within(origin)));
+            }
         }
         goals = new Goals(analysis, thresholds);
         recommendation = !origin.doubts().isEmpty()
@@ -92,9 +113,11 @@ public final class BalanceReport {
                 : analysis.input.hashesThroughout()
                         ? Recommendation.of(
                                 analysis, goals, verdicts, !origin.caveats().isEmpty())
-                        : hits != null
-                                ? hits.advice()
-                                : "Add --simulate to see the headroom and to compare policies, or --cache-size to see the hit rate.";
+                        : simulation != null
+                                ? simulation.conclusion().getLast()
+                                : hits != null
+                                        ? hits.advice()
+                                        : "Add --simulate to see the headroom and to compare policies, or --cache-size to see the hit rate.";
     }
 
     /** Returns whether each key has a node, without which the report has no tables of keys. */
@@ -102,13 +125,18 @@ public final class BalanceReport {
         return !analysis.input.assumed();
     }
 
-    /** Returns the tables that need no placement: the logged load of servers that do not hash, and the hit rates. */
-    public List<Table> trafficTables() {
-        return Stream.concat(
-                        Stream.ofNullable(observed).map(ObservedLoad::sheet),
-                        hits == null ? Stream.empty() : hits.sheets().stream())
-                .map(sheet -> sheet.table(Integer.MAX_VALUE))
-                .toList();
+    /** Returns the logged load of servers that do not hash, with the most loaded servers if there are more than a limit. */
+    public Optional<Table> observed(int limit) {
+        return Optional.ofNullable(observed).map(load -> load.sheet(limit).table(limit));
+    }
+
+    /** Returns the hit rates by policy and by change, or nothing without caches. */
+    public List<Table> hitRates() {
+        return hits == null
+                ? List.of()
+                : hits.sheets().stream()
+                        .map(sheet -> sheet.table(Integer.MAX_VALUE))
+                        .toList();
     }
 
     /** Returns what was detected in the input, and how a report without keys was computed. */
@@ -190,7 +218,7 @@ public final class BalanceReport {
 
     /** Returns the number of nodes. */
     public int nodeCount() {
-        return analysis.current.nodes().size();
+        return (observed == null ? analysis.current.nodes() : observed.nodes()).size();
     }
 
     /** Returns the table of all nodes, or of the most loaded nodes if there are more than a limit. */
@@ -245,7 +273,9 @@ public final class BalanceReport {
         json.put("thresholds", thresholds().json());
         json.put("passed", verdict() == Verdict.PASS);
         json.put("doubts", origin.uncertainties().stream().map(Caveat::text).toList());
-        json.put("observed", observed == null ? null : observed.sheet().json());
+        json.put(
+                "observed",
+                observed == null ? null : observed.sheet(Integer.MAX_VALUE).json());
         json.put("hitRates", hits == null ? null : hits.sheets().get(0).json());
         json.put("hitRateChanges", hits == null ? null : hits.sheets().get(1).json());
         json.put("simulation", simulation == null ? null : simulation.json());
@@ -356,7 +386,8 @@ public final class BalanceReport {
             if (simulation != null) {
                 draft.write("simulation.csv", simulation.sheet().csv());
                 draft.write(ProxyScenario.FILE, simulation.scenario());
-                plots.add(simulation.plot());
+                plots.add(simulation.plots().latency());
+                simulation.plots().originLoad().ifPresent(plots::add);
             }
             if (charts && hits != null) {
                 plots.add(hits.plot());

@@ -2,26 +2,39 @@ package dev.orrery.reports.balance;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.orrery.algorithms.hashing.HashFunction;
+import dev.orrery.reports.keys.FingerprintIndex;
+import dev.orrery.reports.keys.KeyCounts;
+import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.language.keys.Sizes;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.IntUnaryOperator;
-import java.util.function.LongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** A replay of a file's requests through one LRU cache per node. The first half warms the caches, and the second half is measured. */
+/** The requests of a file in their order, as far as a cache needs them. */
 public final class CacheReplay {
+    /** The unit in which nginx charges a cached file against {@code max_size} on the usual file systems, in bytes. */
+    private static final long BLOCK = 4096;
+
+    /** The usual bytes that nginx stores before the body: its own header, the key and the response headers. */
+    private static final long HEADER = 600;
+
     /**
-     * The outcome of the measured requests, as fractions of them.
+     * The outcome of some requests, as fractions of them.
      *
      * @param cold the misses in caches that were not full yet, which earlier traffic might have prevented
      */
     record Result(double hitRate, double cold) {
         boolean isLowerBound() {
             return cold > 0.01;
+        }
+
+        String text() {
+            return (isLowerBound() ? ">=" : "") + Format.percent(hitRate);
         }
     }
 
@@ -32,13 +45,26 @@ public final class CacheReplay {
     final boolean isBytes;
     int requests;
 
-    /** The key of each request. As in {@code KeyCounts}, keys are numbered in order of first appearance. */
-    int[] keys = new int[1024];
+    /** The number of distinct entries. */
+    int entries;
 
-    /** The space that each key needs in a cache. */
-    long[] sizes = new long[1024];
+    /** The logged servers, in order of first appearance. The name is empty if the log has none. */
+    final List<String> servers = new ArrayList<>();
 
-    private final Map<Long, Integer> numbers = new LinkedHashMap<>();
+    private int[] entryOf = new int[1024];
+    private int[] serverOf = new int[1024];
+
+    /** The hashed key of each entry. As in {@code KeyCounts}, keys are numbered in order of first appearance. */
+    private int[] keyOf = new int[1024];
+
+    /** The space that each entry needs, in keys or blocks. */
+    private long[] sizes = new long[1024];
+
+    private long totalSize;
+    private boolean hasBytes;
+    private final FingerprintIndex entryNumbers = new FingerprintIndex();
+    private final FingerprintIndex keyNumbers = new FingerprintIndex();
+    private final Map<String, Integer> serverNumbers = new LinkedHashMap<>();
     private final BitSet uncacheable = new BitSet();
 
     /** Creates an empty replay for caches of a size such as {@code 10000} keys or {@code 64MiB}. */
@@ -46,78 +72,94 @@ public final class CacheReplay {
         this.text = text;
         isBytes = text.matches("\\d{1,9} ?[A-Za-z]+");
         size = isBytes ? Sizes.parse(text) : text.matches("\\d{1,12}") ? Long.parseLong(text) : 0;
-        if (size < 1 || size > 1L << 47) {
+        if (capacity(size) < 1 || size > 1L << 47) {
             throw new IllegalArgumentException(
-                    "--cache-size must be a number of keys, or from 1B to 128TiB, not '" + text + "'");
+                    "--cache-size must be a number of keys, or from 4KiB to 128TiB, not '" + text + "'");
         }
     }
 
-    /** Appends a request. A key's size is its largest response, because a 304 or a 206 is not the whole entry. */
-    void add(String key, long bytes, boolean isCacheable) {
-        int number = numbers.computeIfAbsent(HashFunction.XXH64.of(key.getBytes(ISO_8859_1)), unused -> numbers.size());
-        keys = requests < keys.length ? keys : Arrays.copyOf(keys, 2 * requests);
-        sizes = number < sizes.length ? sizes : Arrays.copyOf(sizes, 2 * number);
-        sizes[number] = isBytes ? Math.max(sizes[number], bytes) : 1;
-        uncacheable.set(requests, !isCacheable);
-        keys[requests++] = number;
-    }
-
-    /** Returns whether several keys repeat, but only directly after themselves. */
-    boolean isSorted() {
-        return numbers.size() > 2
-                && requests >= 2 * numbers.size()
-                && IntStream.range(1, requests).allMatch(request -> keys[request] >= keys[request - 1]);
+    /** Converts a size in keys or bytes to the unit of the entries. */
+    long capacity(long someSize) {
+        return isBytes ? someSize / BLOCK : someSize;
     }
 
     /**
-     * Returns the result for each size of the caches.
+     * Appends a request. An entry's size is its largest response, because a 304 or a 206 is not the whole entry.
      *
-     * @param served the node of each request, which then stores its key
-     * @param asked the node whose cache decides whether each request counts as a hit
+     * @param url the URL if it can distinguish the responses for one key, and otherwise null
      */
-    LongFunction<Result> through(IntUnaryOperator served, IntUnaryOperator asked) {
-        Map<Integer, IntStream.Builder> byNode = new LinkedHashMap<>();
-        for (int request = 0; request < requests; request++) {
-            // A visit is the complement of its request if it only looks at the cache. It precedes the visit that stores
-            // the key.
-            byNode.computeIfAbsent(asked.applyAsInt(request), node -> IntStream.builder())
-                    .add(~request);
-            byNode.computeIfAbsent(served.applyAsInt(request), node -> IntStream.builder())
-                    .add(request);
+    void add(String key, @Nullable String url, long bytes, boolean isCacheable, String server) {
+        int entry = number(entryNumbers, url == null ? key : key + " " + url);
+        if (requests == entryOf.length) {
+            entryOf = Arrays.copyOf(entryOf, 2 * requests);
+            serverOf = Arrays.copyOf(serverOf, 2 * requests);
         }
-        int[][] visits =
-                byNode.values().stream().map(node -> node.build().toArray()).toArray(int[][]::new);
-        return capacity -> run(visits, capacity);
+        if (entry == sizes.length) {
+            sizes = Arrays.copyOf(sizes, 2 * entry);
+            keyOf = Arrays.copyOf(keyOf, 2 * entry);
+        }
+        if (entry == entries) {
+            keyOf[entries++] = url == null ? entry : number(keyNumbers, key);
+        }
+        long needed = Math.max(sizes[entry], isBytes ? Math.ceilDiv(Math.max(0, bytes) + HEADER, BLOCK) : 1);
+        totalSize += needed - sizes[entry];
+        sizes[entry] = needed;
+        hasBytes |= bytes > 0;
+        uncacheable.set(requests, !isCacheable);
+        serverOf[requests] = serverNumbers.computeIfAbsent(server, first -> {
+            servers.add(first);
+            return servers.size() - 1;
+        });
+        entryOf[requests++] = entry;
     }
 
-    /** Replays one node after the other. A cache holds the keys of its visits from the oldest on, so it needs no list. */
-    private Result run(int[][] visits, long capacity) {
-        int[] lastVisit = new int[numbers.size()];
-        Arrays.fill(lastVisit, -1);
-        double hits = 0;
-        double cold = 0;
-        for (int node = 0, first = 0; node < visits.length; first += visits[node++].length) {
-            int[] own = visits[node];
-            long used = 0;
-            for (int visit = 0, oldest = 0; visit < own.length; visit++) {
-                int request = Math.max(own[visit], ~own[visit]);
-                int key = keys[request];
-                boolean isHit = lastVisit[key] >= first + oldest;
-                if (uncacheable.get(request) || sizes[key] > capacity) {
-                    continue;
-                } else if (own[visit] >= 0) {
-                    lastVisit[key] = first + visit;
-                    used += isHit ? 0 : sizes[key];
-                } else if (request >= requests / 2) {
-                    hits += isHit ? 1 : 0;
-                    cold += !isHit && oldest == 0 ? 1 : 0;
-                }
-                for (; used > capacity; oldest++) {
-                    int old = keys[Math.max(own[oldest], ~own[oldest])];
-                    used -= lastVisit[old] == first + oldest ? sizes[old] : 0;
-                }
-            }
+    private static int number(FingerprintIndex numbers, String text) {
+        return numbers.numberOf(FingerprintIndex.fingerprint(text.getBytes(ISO_8859_1)));
+    }
+
+    /** Throws an {@link IllegalArgumentException} if the file does not allow a replay. */
+    void check(KeyCounts keys) {
+        if (requests != keys.requests()) {
+            throw new IllegalArgumentException("--cache-size needs a line for each request, not counts");
+        } else if (isBytes && !hasBytes) {
+            throw new IllegalArgumentException(
+                    "--cache-size in bytes needs an access log with sizes; give a number of keys");
+        } else if (isSorted()) {
+            throw new IllegalArgumentException(
+                    "--cache-size needs the requests in their real order, but this file is sorted by key");
         }
-        return new Result(hits / (requests - requests / 2), cold / (requests - requests / 2));
+    }
+
+    /** Returns whether several entries repeat, but only directly after themselves. */
+    private boolean isSorted() {
+        return entries > 2
+                && requests >= 2 * entries
+                && IntStream.range(1, requests).allMatch(request -> entryOf[request] >= entryOf[request - 1]);
+    }
+
+    /** Returns whether the entries so far would fill a number of caches. */
+    boolean fills(int caches) {
+        return totalSize / caches >= capacity(size);
+    }
+
+    int entryOf(int request) {
+        return entryOf[request];
+    }
+
+    int keyOf(int request) {
+        return keyOf[entryOf[request]];
+    }
+
+    /** Returns the position of a request's server among the {@link #servers}. */
+    int serverOf(int request) {
+        return serverOf[request];
+    }
+
+    long sizeOf(int entry) {
+        return sizes[entry];
+    }
+
+    boolean isCacheable(int request) {
+        return !uncacheable.get(request);
     }
 }

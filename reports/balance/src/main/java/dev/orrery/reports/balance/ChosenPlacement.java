@@ -1,20 +1,24 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
 import dev.orrery.algorithms.hashing.Placement;
-import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.ReplicatedPlacement;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.NodeGroup;
 import dev.orrery.reports.nodes.ProxyRules;
+import dev.orrery.reports.nodes.Renamed;
 import dev.orrery.scenarios.invocation.UsageException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param assumed whether the configuration does not hash, and the user has not asked what hashing would do
  * @param group the nodes of {@code --nodes}, with the rest of their configuration
  * @param isConfigured whether no option changes how the configuration chooses a server
- * @param simulated the same placement for the {@code load-balancer} system; null unless it is to be simulated
+ * @param simulated the configuration for the {@code load-balancer} system; null unless it is to be simulated
+ * @param planned the same for {@code then}. Its active servers are in the order of the nodes of {@code then}, which may have other names
  */
 public record ChosenPlacement(
         NamedAlgorithm algorithm,
@@ -52,7 +57,8 @@ public record ChosenPlacement(
         boolean assumed,
         NodeGroup group,
         boolean isConfigured,
-        @Nullable PlacementSettings simulated) {
+        @Nullable PoolConfig simulated,
+        @Nullable PoolConfig planned) {
 
     /** Rejects a number of nodes per key that this placement cannot provide. */
     public void checkReplicas(int replicas) {
@@ -98,14 +104,22 @@ public record ChosenPlacement(
         return assumed ? group.rules().options().getOrDefault("policy", "logged load") : description;
     }
 
-    /** Returns the same choice for other nodes. */
-    ChosenPlacement with(Placement other) {
+    /** Returns the same choice with the servers at some addresses instead of their host names. With a planned change, each name needs one address. */
+    ChosenPlacement at(List<String> addresses) {
+        List<Member> named = placement.members().given();
+        Members resolved = Members.of(
+                0,
+                addresses.stream()
+                        .map(address -> new Member(address, named.getFirst().weight()))
+                        .toList());
+        Map<String, String> addressOf = new TreeMap<>();
+        IntStream.range(0, named.size()).forEach(i -> addressOf.put(named.get(i).name(), addresses.get(i)));
         return new ChosenPlacement(
                 algorithm,
                 description,
                 settings,
-                other,
-                then,
+                placement.with(resolved),
+                then == null ? null : new Renamed(then, addressOf),
                 thenHashes,
                 notes,
                 warnings,
@@ -116,6 +130,7 @@ public record ChosenPlacement(
                 assumed,
                 group,
                 isConfigured,
-                simulated);
+                simulated == null ? null : simulated.with(resolved),
+                planned);
     }
 }

@@ -29,7 +29,7 @@ record Headroom(double withAll, double withOneDead, double peak, boolean isBound
                 .mapToDouble(each -> scenario.capacity(each) / rate)
                 .summaryStatistics();
 
-        Prediction baseline = comparison.results.get(0);
+        Prediction baseline = comparison.baseline();
         boolean skipsFullServers = !baseline.policy().endsWith("hash")
                 && servers.stream()
                         .allMatch(each -> each.slots() == each.backend().limit());

@@ -1,6 +1,5 @@
 package dev.orrery.reports.balance;
 
-import static dev.orrery.reports.text.Format.percent;
 import static dev.orrery.reports.text.Format.times;
 
 import dev.orrery.reports.balance.CacheReplay.Result;
@@ -20,13 +19,13 @@ import org.jspecify.annotations.Nullable;
 /** The results of {@code balance --cache-size} as sentences, tables and a chart. */
 record HitRateReport(HitRates rates) {
     /** The gain in the hit rate that is worth a change of policy. */
-    private static final double CLEAR_GAIN = 0.03;
+    static final double CLEAR_GAIN = 0.03;
 
     String headline() {
         Policy other = rates.policies.get(1);
         String size = rates.replay.isBytes ? rates.replay.text : Format.count(rates.replay.size, "key");
-        return "With " + size + " per cache, the hit rate is " + text(rates.now()) + ". With " + other.name()
-                + ", it would be " + text(other.result()) + ".";
+        return "With " + size + " per cache, the hit rate is " + rates.now().text() + ". With " + other.name()
+                + ", it would be " + other.result().text() + ".";
     }
 
     /** Returns the advice for a report in which one policy does not hash. */
@@ -35,8 +34,8 @@ record HitRateReport(HitRates rates) {
         Result spread = rates.policies.get(hashes ? 1 : 0).result();
         Result hashed = rates.policies.get(hashes ? 0 : 1).result();
         if (hashed.hitRate() >= spread.hitRate() + spread.cold() + CLEAR_GAIN) {
-            return (hashes ? "Keep" : "Use") + " hashing, which raises the hit rate from " + text(spread) + " to "
-                    + text(hashed) + ". Its busiest node gets "
+            return (hashes ? "Keep" : "Use") + " hashing, which raises the hit rate from " + spread.text() + " to "
+                    + hashed.text() + ". Its busiest node gets "
                     + times(rates.analysis.usage().requests().maxOverMean()) + " its fair share of requests.";
         }
         return spread.isLowerBound() || hashed.isLowerBound()
@@ -46,7 +45,10 @@ record HitRateReport(HitRates rates) {
 
     List<String> assumptions() {
         return List.of(
-                "caches are LRU, and their entries never expire or migrate; a policy without hashing acts as round robin",
+                "caches are LRU, and their entries never expire or migrate; a policy without hashing acts as round robin"
+                        + (rates.replay.isBytes
+                                ? "; as in nginx, an entry has its headers too, and takes whole blocks of 4 KiB"
+                                : ""),
                 "the first " + Format.count(rates.replay.requests / 2, "request")
                         + " only warm the caches; where they do not fill them, a hit rate is a lower bound (>=)");
     }
@@ -57,15 +59,18 @@ record HitRateReport(HitRates rates) {
                 new Sheet<>("hit-rates", rates.policies).column("policy", "policy", Kind.TEXT, Policy::name);
         addColumns(policies, "", "", Policy::result);
         Sheet<Effect> effects = new Sheet<>("hit-rate-changes", rates.effects)
-                .column("change", "change", Kind.TEXT, Effect::name)
-                .text("hit rate before", effect -> text(rates.now()));
-        addColumns(effects, "AtFirst", " at first", Effect::directly);
+                .column(
+                        "change",
+                        "change (at first: " + Format.count(rates.firstRequests(), "request") + ")",
+                        Kind.TEXT,
+                        Effect::name);
+        addColumns(effects, "AtFirst", " at first", Effect::atFirst);
         addColumns(effects, "Warm", " when warm", Effect::warm);
         return List.of(policies, effects);
     }
 
     private <T> void addColumns(Sheet<T> sheet, String field, String heading, Function<T, Result> result) {
-        sheet.text("hit rate" + heading, result.andThen(HitRateReport::text))
+        sheet.text("hit rate" + heading, result.andThen(Result::text))
                 .raw("hitRate" + field, result.andThen(Result::hitRate))
                 .raw("coldMisses" + field, result.andThen(Result::cold))
                 .column("originLoad" + field, "origin load" + heading, Kind.RATIO, result.andThen(this::origin));
@@ -76,10 +81,6 @@ record HitRateReport(HitRates rates) {
         Result now = rates.now();
         boolean isKnown = now.hitRate() < 1 && !now.isLowerBound() && !result.isLowerBound();
         return isKnown ? (Double) ((1 - result.hitRate()) / (1 - now.hitRate())) : null;
-    }
-
-    private static String text(Result result) {
-        return (result.isLowerBound() ? ">=" : "") + percent(result.hitRate());
     }
 
     LinePlot plot() {

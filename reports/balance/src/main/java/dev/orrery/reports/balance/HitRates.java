@@ -4,19 +4,21 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.CacheReplay.Result;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-/** The hit rates of the nodes' caches: for each policy, and after changes and a failure. All count the same requests. */
+/** The hit rates of the nodes' caches over a whole file: for each policy, and after changes and a failure. The first half warms the caches. */
 public final class HitRates {
+    /** The number of requests that count as the first period after a change. */
+    private static final int FIRST_REQUESTS = 1_000;
+
     record Policy(String name, Result result, List<Result> bySize) {}
 
-    /** The result of a change or a failure, before any cache has refilled and once all are warm. */
-    record Effect(String name, Result directly, Result warm) {}
+    /** The result of a change or a failure, in its first period and once all caches are warm. */
+    record Effect(String name, Result atFirst, Result warm) {}
 
     final BalanceAnalysis analysis;
     final CacheReplay replay;
@@ -31,33 +33,26 @@ public final class HitRates {
     final List<Long> sizes;
 
     private final Members nodes;
+    private final Routes routes;
 
     /** The present node of each request. */
     private final IntUnaryOperator route;
 
-    /** Replays the requests, and throws an {@link IllegalArgumentException} if the file does not allow that. */
+    /** Replays the requests. */
     public HitRates(BalanceAnalysis analysis, CacheReplay replay) {
         this.analysis = analysis;
         this.replay = replay;
-        if (replay.requests != analysis.keys.requests()) {
-            throw new IllegalArgumentException("--cache-size needs a line for each request, not counts");
-        } else if (Arrays.stream(replay.sizes).allMatch(size -> size == 0)) {
-            throw new IllegalArgumentException(
-                    "--cache-size in bytes needs an access log with sizes; give a number of keys");
-        } else if (replay.isSorted()) {
-            throw new IllegalArgumentException(
-                    "--cache-size needs the requests in their real order, but this file is sorted by key");
-        }
         ChosenPlacement input = analysis.input;
         nodes = analysis.current.nodes();
+        routes = new Routes(replay, analysis.keys, nodes);
         sizes = IntStream.rangeClosed(0, 8)
                 .mapToObj(step -> Math.max(1, (replay.size << step) / 16))
                 .toList();
-        route = input.assumed() ? inTurn(nodes) : byKey(input.placement());
+        route = input.assumed() ? routes.inTurn(nodes) : routes.byKey(input.placement());
         compare(input.policy(), route, 1);
         compare(
                 input.assumed() ? "hashing" : "round-robin",
-                input.assumed() ? byKey(input.placement()) : inTurn(nodes),
+                input.assumed() ? routes.byKey(input.placement()) : routes.inTurn(nodes),
                 1);
         compare("one cache of the total size", request -> 0, nodes.size());
         tryChanges(input);
@@ -69,7 +64,8 @@ public final class HitRates {
     }
 
     private void compare(String name, IntUnaryOperator chosen, int sizeFactor) {
-        LongFunction<Result> bySize = replay.through(chosen, chosen);
+        RoutedCaches caches = new RoutedCaches(replay, chosen);
+        LongFunction<Result> bySize = size -> secondHalf(caches, size);
         policies.add(new Policy(
                 name,
                 bySize.apply(sizeFactor * replay.size),
@@ -79,11 +75,11 @@ public final class HitRates {
     private void tryChanges(ChosenPlacement input) {
         Placement then = input.then();
         if (then != null) {
-            measure("planned change", input.thenHashes() ? byKey(then) : inTurn(then.members()));
+            measure("planned change", input.thenHashes() ? routes.byKey(then) : routes.inTurn(then.members()));
         } else if (input.assumed()) {
-            NodeChange.defaults(nodes).forEach(change -> measure(change.name(), inTurn(change.next())));
+            NodeChange.defaults(nodes).forEach(change -> measure(change.name(), routes.inTurn(change.next())));
         } else {
-            analysis.changes.forEach(change -> measure(change.name(), byKey(change.placement())));
+            analysis.changes.forEach(change -> measure(change.name(), routes.byKey(change.placement())));
         }
     }
 
@@ -99,47 +95,35 @@ public final class HitRates {
                 .ifPresent(node -> measure(
                         node + " fails" + (input.then() == null ? "" : " without that change"),
                         input.assumed()
-                                ? inTurn(nodes.leave(node))
-                                : byKey(input.placement().failing(List.of(node)))));
+                                ? routes.inTurn(nodes.leave(node))
+                                : routes.byKey(input.placement().failing(List.of(node)))));
     }
 
     /** Measures the moment after a change by asking the new node of each request, while the old nodes keep filling the caches. */
+    private Result secondHalf(RoutedCaches caches, long size) {
+        return caches.lookups(size).between(replay.requests / 2, replay.requests);
+    }
+
+    /** Measures a change in the middle of the file, and the same change before the file. */
     private void measure(String name, IntUnaryOperator next) {
-        Result asked = replay.through(route, next).apply(replay.size);
+        int half = replay.requests / 2;
+        Result first = new RoutedCaches(replay, request -> (request < half ? route : next).applyAsInt(request))
+                .lookups(replay.size)
+                .between(half, half + firstRequests());
         // No warm-up fills the cache of a new node.
-        Result directly = new Result(asked.hitRate(), Math.min(asked.cold(), now().cold()));
-        effects.add(new Effect(name, directly, replay.through(next, next).apply(replay.size)));
+        Result atFirst = new Result(first.hitRate(), Math.min(first.cold(), now().cold()));
+        effects.add(new Effect(name, atFirst, secondHalf(new RoutedCaches(replay, next), replay.size)));
     }
 
-    private IntUnaryOperator byKey(Placement placement) {
-        int[] numbers = numbers(placement.members());
-        int[] owners = placement.locateAll(analysis.keys.hashes(placement::hash));
-        return request -> numbers[owners[replay.keys[request]]];
+    /** Returns the number of requests in the first period after a change. */
+    int firstRequests() {
+        return Math.min(FIRST_REQUESTS, replay.requests - replay.requests / 2);
     }
 
-    /** Chooses the nodes by smooth weighted round robin, whose cycle repeats for weights with up to two decimals. */
-    private IntUnaryOperator inTurn(Members some) {
-        int[] numbers = numbers(some);
-        double[] credits = new double[some.size()];
-        int[] cycle = new int[(int) Math.min(replay.requests, Math.max(some.size(), Math.round(100 * some.weight())))];
-        for (int turn = 0; turn < cycle.length; turn++) {
-            int best = 0;
-            for (int node = 0; node < credits.length; node++) {
-                credits[node] += some.get(node).weight();
-                best = credits[node] > credits[best] ? node : best;
-            }
-            credits[best] -= some.weight();
-            cycle[turn] = numbers[best];
-        }
-        return request -> cycle[request % cycle.length];
-    }
-
-    /** Numbers some nodes so that each present node keeps its number, and with it its cache. */
-    private int[] numbers(Members some) {
-        int[] numbers = some.list().stream()
-                .mapToInt(node -> nodes.indexOf(node.name()))
-                .toArray();
-        Arrays.setAll(numbers, node -> numbers[node] < 0 ? nodes.size() + node : numbers[node]);
-        return numbers;
+    /** Returns the present hit rate, and the warm hit rate after a planned change if there is one. */
+    List<Result> judged() {
+        return analysis.input.then() == null
+                ? List.of(now())
+                : List.of(now(), effects.getFirst().warm());
     }
 }

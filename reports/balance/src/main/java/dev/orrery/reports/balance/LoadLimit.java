@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,19 +135,14 @@ public record LoadLimit(String metric, Threshold threshold) {
     /**
      * Compares the limit with the observed load, or with the current placement and any planned change.
      *
+     * @param hitRates the present hit rate, and the hit rate after a planned change; empty without caches
      * @throws IllegalArgumentException if the input does not provide the metric
      */
-    List<Result> check(BalanceAnalysis analysis, @Nullable ObservedLoad observed, @Nullable HitRates rates) {
-        if (metric.equals(HIT_RATE) && rates != null) {
-            Result now = hitRate("", rates.now());
-            return analysis.input.then() == null
-                    ? List.of(now)
-                    : List.of(
-                            now,
-                            hitRate(
-                                    " once warm after the change",
-                                    rates.effects.get(0).warm()));
-
+    List<Result> check(BalanceAnalysis analysis, @Nullable ObservedLoad observed, List<CacheReplay.Result> hitRates) {
+        if (isHitRate() && !hitRates.isEmpty()) {
+            return IntStream.range(0, hitRates.size())
+                    .mapToObj(i -> hitRate(i == 0 ? "" : " after the change", hitRates.get(i)))
+                    .toList();
         } else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
             throw new IllegalArgumentException("with --then and a policy that does not hash, limit only the hit rate");
         } else if (observed != null && (metric.equals(REQUESTS) || metric.equals(UNNAMED))) {
@@ -189,7 +185,11 @@ public record LoadLimit(String metric, Threshold threshold) {
     }
 
     private boolean isFraction() {
-        return metric.equals(MOVED) || metric.equals(HIT_RATE);
+        return metric.equals(MOVED) || isHitRate();
+    }
+
+    boolean isHitRate() {
+        return metric.equals(HIT_RATE);
     }
 
     /** Returns the names of the loads that this limits. With replicas, a limit on the keys counts every copy too. */

@@ -37,8 +37,8 @@ final class LogFit {
     private final long medianServed;
 
     LogFit(PolicyComparison comparison) {
-        requests = comparison.entries.stream().map(ReplayWindow.Entry::logged).toList();
-        baseline = comparison.results.get(0).likely();
+        requests = comparison.replayed.stream().map(ReplayWindow.Entry::logged).toList();
+        baseline = comparison.baseline().likely();
         LatencyDistribution ofServed = LatencyDistribution.of(comparison.entries.stream()
                 .filter(entry -> !entry.isRejected())
                 .mapToLong(ReplayWindow.Entry::duration));
@@ -49,7 +49,7 @@ final class LogFit {
         }
         compareErrors(comparison.rejected());
         Map<String, Long> counts = new TreeMap<>();
-        comparison.entries.forEach(entry -> counts.merge(entry.server(), 1L, Long::sum));
+        comparison.replayed.forEach(entry -> counts.merge(entry.server(), 1L, Long::sum));
         served = Load.of(comparison.input.placement().members(), counts);
         if (served.total() > 0) {
             json.put("loggedMaxOverMean", Sheet.raw(served.maxOverMean()));
@@ -57,17 +57,17 @@ final class LogFit {
         }
     }
 
-    private LatencyDistribution durationsFrom(int position) {
+    private LatencyDistribution durations(List<ReplayWindow.Entry> part) {
         // As in the simulation, a quick rejection has no latency.
-        return LatencyDistribution.of(requests.stream()
-                .skip(position)
+        return LatencyDistribution.of(part.stream()
+                .map(ReplayWindow.Entry::logged)
                 .filter(request -> request.kind() != RequestKind.REJECTED || request.duration() > medianServed)
                 .mapToLong(LoggedRequest::duration)
                 .filter(nanos -> nanos >= 0));
     }
 
     private void compareLatency(PolicyComparison comparison) {
-        LatencyDistribution logged = durationsFrom(0);
+        LatencyDistribution logged = durations(comparison.replayed);
         json.put("latencyFits", null);
         if (logged.count() == 0) {
             lines.add("latency: unknown, because the log has no durations");
@@ -75,16 +75,18 @@ final class LogFit {
         }
         boolean fits = compare(
                 "all replayed requests: ",
-                comparison.results.get(0),
+                comparison.baseline(),
                 logged,
                 2 - Prediction.TOLERANCE,
                 Prediction.TOLERANCE);
-        int half = (requests.size() + 1) / 2;
-        if (durationsFrom(half).count() > 0) {
+        List<ReplayWindow.Entry> entries = comparison.entries;
+        int half = (entries.size() + 1) / 2;
+        LatencyDistribution later = durations(entries.subList(half, entries.size()));
+        if (later.count() > 0) {
             fits &= compare(
                     "second half, predicted from the first: ",
                     comparison.predictFrom(half),
-                    durationsFrom(half),
+                    later,
                     1 / UNSEEN_TOLERANCE,
                     UNSEEN_TOLERANCE);
         }
@@ -100,18 +102,14 @@ final class LogFit {
 
     /** Returns whether a prediction reaches into a range of multiples of the log. A median would jump between a cache's hits and misses. */
     private boolean compare(String part, Prediction predicted, LatencyDistribution logged, double low, double high) {
-        LongSummaryStatistics means =
-                predicted.runs().stream().mapToLong(LogFit::mean).summaryStatistics();
-        lines.add(
-                part + "mean " + Durations.brief(mean(predicted.likely())) + " (log: " + Durations.brief(logged.mean())
-                        + "), p99 " + predicted.text(0.99) + " (log: " + Durations.brief(logged.quantile(0.99)) + ")");
+
+        lines.add(part + "mean " + Durations.brief(predicted.likely().mean()) + " (log: "
+                + Durations.brief(logged.mean()) + "), p99 " + predicted.text(Run::p99) + " (log: "
+                + Durations.brief(logged.quantile(0.99)) + ")");
         BiPredicate<LongSummaryStatistics, Long> reaches = (range, real) ->
                 range.getMin() <= high * real + MILLISECOND && low * real <= range.getMax() + MILLISECOND;
-        return reaches.test(means, logged.mean()) && reaches.test(predicted.range(0.99), logged.quantile(0.99));
-    }
-
-    private static long mean(Run run) {
-        return run.latency().count() == 0 ? 0 : run.latency().mean();
+        return reaches.test(predicted.range(Run::mean), logged.mean())
+                && reaches.test(predicted.range(Run::p99), logged.quantile(0.99));
     }
 
     private void compareErrors(long rejected) {

@@ -5,7 +5,6 @@ import dev.orrery.reports.balance.Sheet.Kind;
 import dev.orrery.reports.text.Format;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that a log gives each server of a balancer that does not hash, compared with the weights. */
@@ -41,9 +40,10 @@ public record ObservedLoad(String policy, Members nodes, Map<String, Long> serve
                 + load().aboutIdleNodes("No request went to");
     }
 
-    Sheet<Integer> sheet() {
+    /** Returns the servers in their order, or the most loaded first if not all of them can be shown. */
+    Sheet<Integer> sheet(int shown) {
         Load load = load();
-        return new Sheet<>("observed", IntStream.range(0, nodes.size()).boxed().toList())
+        return new Sheet<>("observed", BalanceTables.order(nodes, load, shown))
                 .column("node", "server", Kind.TEXT, node -> nodes.get(node).name())
                 .column("weight", "weight", Kind.COUNT, node -> nodes.get(node).weight())
                 .column("fairShare", "fair share", Kind.FRACTION, load::fairShare)

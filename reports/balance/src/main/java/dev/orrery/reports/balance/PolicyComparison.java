@@ -1,80 +1,102 @@
 package dev.orrery.reports.balance;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
-import dev.orrery.algorithms.hashing.Placement;
-import dev.orrery.algorithms.hashing.PlacementSettings;
-import dev.orrery.algorithms.hashing.Server;
-import dev.orrery.algorithms.hashing.ServerList;
-import dev.orrery.algorithms.proxy.LoadBalancer;
+import dev.orrery.reports.balance.PoolConfig.Policy;
 import dev.orrery.reports.balance.Prediction.Run;
 import dev.orrery.reports.balance.ProxyScenario.Machine;
+import dev.orrery.reports.balance.ProxyScenario.Variant;
+import dev.orrery.reports.balance.ReplayWindow.Entry;
+import dev.orrery.reports.balance.WarmCaches.State;
+import dev.orrery.reports.keys.KeyCounts;
 import dev.orrery.reports.nodes.ProxyRules.Backend;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.request.Request;
 import dev.orrery.sim.workload.TimedRequest;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The runs of {@code balance --simulate}: the user's policy and its alternatives, each under several conditions. */
+/** The runs of {@code balance --simulate}: the user's policy and its alternatives, each under several conditions, and a planned change. */
 public final class PolicyComparison {
-
     static final String BASELINE = "baseline";
     static final String SLOW = "slow server";
     static final String DEAD = "dead server";
     static final String ADDED = "extra server";
     static final String FAILING = "failing server";
-    static final List<String> CONDITIONS = List.of(BASELINE, SLOW, DEAD, FAILING, ADDED);
-
-    private static final long MICROSECOND = 1_000;
-    private static final int MAX_SERVERS = 200;
+    static final String PLANNED = "planned change";
+    private static final List<String> CONDITIONS = List.of(BASELINE, SLOW, DEAD, FAILING, ADDED);
 
     final ChosenPlacement input;
     final SimulationInput settings;
-    final List<ReplayWindow.Entry> entries;
+
+    /** The requests from which the model is inferred. */
+    final List<Entry> entries;
+
+    /** The requests that are simulated. With caches, the first half of the entries only warms them. */
+    final List<Entry> replayed;
+
+    final @Nullable WarmCaches caches;
     final PoolModel pool;
     final List<ProxyScenario> scenarios;
     final Member added;
 
-    /** The logged addresses, if they replace the configured host names. */
-    private final List<Backend> resolved;
+    /** The user's policy, and then its alternatives. */
+    final List<Policy> policies;
 
     /** The results by condition. The user's policy is the first in each condition. */
     final List<Prediction> results = new ArrayList<>();
 
+    private final PoolConfig config;
+    private final LoggedArrivals arrivals;
+
+    /** The caches with which the runs of each policy start. */
+    private final Map<Policy, State> warm = new LinkedHashMap<>();
+
     /**
      * Runs all simulations.
      *
+     * @param replay the requests for the servers' caches; null if the servers have none
      * @throws IllegalArgumentException if the configuration or the log cannot be simulated
      */
-    public PolicyComparison(ChosenPlacement chosen, SimulationInput settings, Progress progress) {
+    public PolicyComparison(
+            ChosenPlacement input,
+            KeyCounts keys,
+            SimulationInput settings,
+            @Nullable CacheReplay replay,
+            Progress progress) {
+        this.input = input;
         this.settings = settings;
+        config = Objects.requireNonNull(input.simulated());
         entries = settings.window().entries();
-        List<String> logged = loggedServers(entries);
-        // Containers that replace each other are not one pool.
-        int quarter = (entries.size() + 3) / 4;
-        boolean isFixed = Stream.of(0, entries.size() - quarter)
-                .allMatch(from ->
-                        loggedServers(entries.subList(from, from + quarter)).equals(logged));
-        resolved = chosen.assumed() && isFixed ? chosen.group().backendsAt(logged) : List.of();
-        input = resolved.isEmpty()
-                ? chosen
-                : chosen.with(settings.placement()
-                        .place(ServerList.of(
-                                resolved.stream().map(Backend::server).toList())));
+        checkEntries();
+        replayed = entries.subList(replay == null ? 0 : entries.size() / 2, entries.size());
+        caches = replay == null
+                ? null
+                : new WarmCaches(new Routes(replay, keys, input.placement().members()), input, config, replayed);
+        arrivals = new LoggedArrivals(input, caches);
+        policies = config.policies(sharedOptions());
+        policies.forEach(policy -> warm.put(policy, warmedBy(policy)));
+        pool = new PoolModel(entries, config.servers(), input, settings, caches);
+        scenarios = pool.scenarios(own().options(), arrivals.of(replayed, config));
+        added = newServer();
+        for (String condition : CONDITIONS) {
+            for (Policy policy : policies) {
+                progress.report(results.size(), (long) CONDITIONS.size() * policies.size());
+                results.add(predict(scenarios, condition, policy));
+            }
+        }
+        if (input.planned() != null) {
+            results.add(predictPlanned(input.planned()));
+        }
+    }
+
+    private void checkEntries() {
         if (entries.isEmpty()) {
             throw new IllegalArgumentException(
                     settings.window().total() == 0
@@ -89,165 +111,135 @@ public final class PolicyComparison {
                     "every request in the log failed, so its durations are not service times:"
                             + " use a log of normal operation, or add --service-time");
         }
-        Map<String, Map<String, String>> policies = policies();
-        pool = new PoolModel(entries, servers(), input, settings);
-        scenarios = pool.scenarios(policies.values().iterator().next(), arrivals(entries));
-        added = newServer();
-        for (String condition : CONDITIONS) {
-            policies.forEach((name, options) -> {
-                progress.report(results.size(), (long) CONDITIONS.size() * policies.size());
-                results.add(predict(scenarios, condition, name, options));
-            });
-        }
     }
 
-    private static List<String> loggedServers(List<ReplayWindow.Entry> part) {
-        return part.stream()
-                .map(ReplayWindow.Entry::server)
-                .filter(name -> !name.isEmpty())
-                .distinct()
-                .sorted()
-                .toList();
+    /** Returns the options that follow from the traffic and the caches, whatever the configuration. */
+    private Map<String, String> sharedOptions() {
+        Map<String, String> options = new LinkedHashMap<>();
+        long sentOnce = entries.stream().filter(Entry::isSentOnce).count();
+        if (sentOnce > 0) {
+            options.put("non-idempotent", String.valueOf(Math.ceilDiv(100 * sentOnce, entries.size())));
+        }
+        if (caches != null) {
+            options.put(
+                    "cache-size",
+                    String.valueOf(Math.min(Integer.MAX_VALUE, caches.replay.capacity(caches.replay.size))));
+        }
+        return options;
     }
 
-    private List<Backend> servers() {
-        List<Backend> servers = resolved.isEmpty() ? input.group().rules().backends() : resolved;
-        if (servers.isEmpty()) {
-            servers = ServerList.of(input.placement().members()).members().given().stream()
-                    .map(node -> backend(node, List.of()))
-                    .toList();
+    private State warmedBy(Policy policy) {
+        if (caches == null) {
+            return State.NONE;
         }
-        if (servers.stream().map(each -> each.server().name()).distinct().count() < servers.size()) {
-            throw new IllegalArgumentException(
-                    "--simulate does not model a repeated server: use a copy of the file that lists each server once");
-        }
-        if (servers.size() > MAX_SERVERS) {
-            throw new IllegalArgumentException(
-                    "--simulate supports at most " + MAX_SERVERS + " servers, not " + servers.size());
-        }
-        return servers;
+        return policy.equals(own()) && config.isConfigured() ? caches.asLogged() : caches.under(policy);
     }
 
-    private static Backend backend(Member node, List<String> flags) {
-        return new Backend(new Server(node.name(), (int) node.weight(), true), flags);
+    Policy own() {
+        return policies.getFirst();
+    }
+
+    Prediction baseline() {
+        return results.getFirst();
+    }
+
+    /** Returns a policy's name, with the setting that a user needs to get the same result. */
+    String describe(String policy) {
+        return policies.stream()
+                .filter(each -> each.name().equals(policy) && each.options().containsKey("balance-factor"))
+                .map(each -> policy + " (factor " + each.options().get("balance-factor") + ")")
+                .findFirst()
+                .orElse(policy);
     }
 
     /** Returns the node that the rest of the report adds, under another name if a backup server already has that name. */
     private Member newServer() {
         Members nodes = input.placement().members();
         Member node = NodeChange.defaults(nodes).get(0).next().given().get(nodes.size());
-        boolean isTaken =
-                servers().stream().anyMatch(backend -> backend.server().name().equals(node.name()));
+        boolean isTaken = config.servers().stream()
+                .anyMatch(backend -> backend.server().name().equals(node.name()));
         return isTaken ? new Member("new-" + node.name(), node.weight()) : node;
     }
 
-    /** Returns the options of each policy by its name, starting with the user's policy. The others are in the product, or on the class path. */
-    private Map<String, Map<String, String>> policies() {
-        Map<String, String> common = input.group().rules().options();
-
-        if (!resolved.isEmpty()) {
-            common.put("retries", String.valueOf(input.group().rules().retriesAmong(resolved.size())));
-        }
-        long sentOnce = entries.stream().filter(ReplayWindow.Entry::isSentOnce).count();
-        if (sentOnce > 0 && !"refused".equals(common.get("retry-on"))) {
-            common.put("non-idempotent", String.valueOf((100 * sentOnce + entries.size() - 1) / entries.size()));
-        }
-        String factor = common.remove("balance-factor");
-        String policy = input.isConfigured() ? common.getOrDefault("policy", "hash") : "hash";
-        PlacementSettings own = settings.placement();
-        boolean isModulo = own.method().matches("plain|ip_hash|map-based");
-        Map<String, Map<String, String>> policies = new LinkedHashMap<>();
-        policies.put("hash", hashing(common, own));
-        PlacementSettings consistent = own;
-        if (isModulo) {
-            consistent = new PlacementSettings(
-                    own.algorithm(),
-                    "consistent",
-                    own.hash().matches("sdbm|source") ? own.hash() + "+avalanche" : own.hash(),
-                    "",
-                    null);
-            policies.put("consistent hash", hashing(common, consistent));
-        }
-        if (own.algorithm() != Algorithm.NGINX) {
-            policies.put(
-                    "bounded hash",
-                    with(hashing(common, consistent), "balance-factor", factor == null ? "125" : factor));
-        }
-        for (String name : List.of("round-robin", "least-connections", "two-choices", policy)) {
-            policies.putIfAbsent(name, with(common, "policy", name));
-        }
-        LoadBalancer.ownPolicies().forEach(name -> policies.put(name, with(common, "policy", name)));
-        String first = factor != null && input.isConfigured() ? "bounded hash" : policy;
-        Map<String, Map<String, String>> ordered = new LinkedHashMap<>();
-        ordered.put(first, Objects.requireNonNull(policies.get(first)));
-        if (input.group().product() == Algorithm.NGINX
-                && !input.group().rules().backups().isEmpty()) {
-            // nginx allows no backup server with these policies.
-            policies.keySet().removeIf(name -> name.matches(".*hash|two-choices"));
-        }
-        ordered.putAll(policies);
-        return ordered;
-    }
-
-    private static Map<String, String> hashing(Map<String, String> common, PlacementSettings placement) {
-        Map<String, String> options = with(common, "policy", "hash");
-        options.put("placement", placement.algorithm().toString());
-        options.put("placement-method", placement.method());
-        options.put("placement-size", Objects.toString(placement.size(), ""));
-        options.put("hash", placement.hash());
-        options.values().removeIf(String::isEmpty);
-        return options;
-    }
-
-    private static Map<String, String> with(Map<String, String> options, String name, String value) {
-        Map<String, String> changed = new LinkedHashMap<>(options);
-        changed.put(name, value);
-        return changed;
-    }
-
-    /** Returns the times and keys of requests, starting at 0. */
-    private List<TimedRequest> arrivals(List<ReplayWindow.Entry> part) {
-        Map<String, String> keys = new LinkedHashMap<>();
-        List<TimedRequest> arrivals = new ArrayList<>();
-        for (ReplayWindow.Entry entry : part) {
-            long at = entry.at() - part.get(0).at();
-            String key = keys.computeIfAbsent(entry.key(), logged -> key(logged.getBytes(ISO_8859_1), keys.size()));
-            arrivals.add(new TimedRequest(at - at % MICROSECOND, TimedRequest.NO_WORK, key));
-        }
-        return arrivals;
-    }
-
-    /** Returns what is hashed. URLs may hold secrets, so hypothetical hashing gets a pseudonym with the same owner. */
-    private String key(byte[] logged, int number) {
-        if (!input.assumed() || logged.length == 0) {
-            // ip_hash shortens the address itself, and its alternative needs the whole address.
-            return new String(
-                    settings.placement().method().equals("ip_hash")
-                            ? logged
-                            : input.hashedPart().apply(logged),
-                    UTF_8);
-        }
-        Placement ring = input.placement();
-        Member owner = ring.owner(ring.hash(logged));
-        return IntStream.range(0, 10 * MAX_SERVERS)
-                .mapToObj(attempt -> "k" + number + "-" + attempt)
-                .filter(key -> ring.owner(ring.hash(key.getBytes(UTF_8))).equals(owner))
-                .findFirst()
-                .orElse("k" + number);
+    /** Returns the text of the user's scenario. Its caches start empty, so it has the requests that warm them too. */
+    String scenarioText() {
+        ProxyScenario whole = caches == null
+                ? scenarios.getFirst()
+                : pool.scenarios(own().options(), arrivals.of(entries, config)).getFirst();
+        return whole.text(entries.size() - replayed.size());
     }
 
     /** Predicts the requests from a position on, with the servers and service times of the earlier requests alone. */
     Prediction predictFrom(int position) {
-        PoolModel earlier = new PoolModel(entries.subList(0, position), servers(), input, settings);
-        Map<String, String> options = scenarios.get(0).options();
-        List<ProxyScenario> later = earlier.scenarios(options, arrivals(entries.subList(position, entries.size())));
-        return predict(later, BASELINE, "", options);
+        PoolModel earlier = new PoolModel(entries.subList(0, position), config.servers(), input, settings, caches);
+        List<TimedRequest> later = arrivals.of(entries.subList(position, entries.size()), config);
+        return predict(earlier.scenarios(own().options(), later), BASELINE, own());
     }
 
-    private Prediction predict(
-            List<ProxyScenario> variants, String condition, String policy, Map<String, String> options) {
-        Stream<Run> runs = variants.stream().map(each -> run(each, condition, policy, options));
-        return new Prediction(condition, policy, runs.toList());
+    private Prediction predict(List<ProxyScenario> variants, String condition, Policy policy) {
+        State state = Objects.requireNonNull(warm.get(policy));
+        List<Run> runs = new ArrayList<>();
+        for (ProxyScenario scenario : variants) {
+            List<Machine> servers = new ArrayList<>(scenario.servers());
+            int victim = condition.equals(BASELINE) ? -1 : names(servers).indexOf(victim(policy.name()));
+            if (condition.equals(SLOW)) {
+                Machine slow = servers.get(victim);
+                servers.set(
+                        victim, new Machine(slow.backend(), slow.workers(), ProxyScenario.SLOWDOWN * slow.percent()));
+            } else if (condition.equals(ADDED)) {
+                Machine like = like(servers, added.weight());
+                servers.add(like.as(PoolConfig.server(added, like.backend().flags())));
+            }
+            boolean hasFault = condition.equals(DEAD) || condition.equals(FAILING);
+            runs.add(scenario.run(new Variant(
+                    policy.options(),
+                    servers,
+                    hasFault ? victim : -1,
+                    condition.equals(FAILING),
+                    state.of(names(servers)))));
+        }
+        return new Prediction(condition, policy.name(), runs, state.cold());
+    }
+
+    /** Runs the planned configuration from the moment of the change. A remaining server keeps its speed, its workers and its cache. */
+    private Prediction predictPlanned(PoolConfig planned) {
+        Policy policy = planned.policies(sharedOptions()).getFirst();
+        Iterator<Member> active =
+                Objects.requireNonNull(input.then()).members().given().iterator();
+        List<String> presentNames = planned.servers().stream()
+                .map(backend -> backend.server().up()
+                        ? active.next().name()
+                        : backend.server().name())
+                .toList();
+        State state = Objects.requireNonNull(warm.get(own()));
+        List<Run> runs = new ArrayList<>();
+        for (ProxyScenario scenario : pool.scenarios(own().options(), arrivals.withRealKeys(replayed, planned))) {
+            List<Machine> servers = new ArrayList<>();
+            for (Backend backend : planned.servers()) {
+                int present = names(scenario.servers()).indexOf(presentNames.get(servers.size()));
+                Machine machine = present < 0
+                        ? like(scenario.servers(), backend.server().weight())
+                        : scenario.servers().get(present);
+                servers.add(machine.as(backend));
+            }
+            runs.add(scenario.run(new Variant(policy.options(), servers, -1, false, state.of(presentNames))));
+        }
+        return new Prediction(PLANNED, policy.name(), runs, state.cold());
+    }
+
+    private static List<String> names(List<Machine> servers) {
+        return servers.stream()
+                .map(machine -> machine.backend().server().name())
+                .toList();
+    }
+
+    /** Returns the active server that a new server of some weight resembles. */
+    private static Machine like(List<Machine> servers, double weight) {
+        return servers.stream()
+                .filter(each -> each.backend().server().up())
+                .min(Comparator.comparing(
+                        each -> Math.abs(each.backend().server().weight() - weight)))
+                .orElseThrow();
     }
 
     /** Returns the results under a condition, starting with the user's policy. */
@@ -255,23 +247,6 @@ public final class PolicyComparison {
         return results.stream()
                 .filter(result -> result.condition().equals(condition))
                 .toList();
-    }
-
-    /** Returns the first policy that is near the best in every run with working, slow or dead servers. Faults on different servers are not compared. */
-    Optional<String> winner() {
-        String victim = victim(results.get(0).policy());
-        List<Prediction> rivals = results.stream()
-                .filter(each -> victim(each.policy()).equals(victim)
-                        && !each.condition().equals(FAILING))
-                .toList();
-        Set<String> winners =
-                new LinkedHashSet<>(rivals.stream().map(Prediction::policy).toList());
-        for (Prediction own : rivals) {
-            if (!under(own.condition()).stream().filter(rivals::contains).allMatch(own::keepsUpWith)) {
-                winners.remove(own.policy());
-            }
-        }
-        return winners.stream().findFirst();
     }
 
     Prediction of(String condition, String policy) {
@@ -283,7 +258,7 @@ public final class PolicyComparison {
 
     /** Returns the number of replayed requests that the real proxy rejected. */
     long rejected() {
-        return entries.stream().filter(ReplayWindow.Entry::isRejected).count();
+        return replayed.stream().filter(Entry::isRejected).count();
     }
 
     /**
@@ -291,35 +266,33 @@ public final class PolicyComparison {
      * busiest server instead, because it would look immune if the user's server happened to own few keys.
      */
     String victim(String policy) {
-        Prediction baseline = results.stream()
-                .filter(result -> result.policy().equals(policy) && policy.endsWith("hash"))
-                .findFirst()
-                .orElse(results.get(0));
-        return baseline.likely().responses().mostLoaded();
+        return (policy.endsWith("hash") ? of(BASELINE, policy) : baseline())
+                .likely()
+                .responses()
+                .mostLoaded();
     }
 
-    private int positionOfVictim(String policy) {
-        return servers().stream()
-                .map(backend -> backend.server().name())
-                .toList()
-                .indexOf(victim(policy));
-    }
-
-    private Run run(ProxyScenario scenario, String condition, String policy, Map<String, String> options) {
-        List<Machine> servers = new ArrayList<>(scenario.servers());
-        if (condition.equals(SLOW)) {
-            Machine victim = servers.get(positionOfVictim(policy));
-            long percent = ProxyScenario.SLOWDOWN * victim.percent();
-            servers.set(positionOfVictim(policy), new Machine(victim.backend(), victim.workers(), percent));
-        } else if (condition.equals(ADDED)) {
-            Machine like = servers.stream()
-                    .filter(each -> each.backend().server().up())
-                    .min(Comparator.comparing(
-                            each -> Math.abs(each.backend().server().weight() - added.weight())))
-                    .orElseThrow();
-            servers.add(new Machine(backend(added, like.backend().flags()), like.workers(), like.percent()));
+    /** Returns the fraction of the requests that fail while a condition holds. */
+    double errorRate(Prediction result) {
+        long errors = result.likely().errors();
+        if (!List.of(DEAD, FAILING).contains(result.condition())) {
+            return (double) errors / replayed.size();
         }
-        boolean hasFault = condition.equals(DEAD) || condition.equals(FAILING);
-        return scenario.run(options, servers, hasFault ? positionOfVictim(policy) : -1, condition.equals(FAILING));
+        // The requests before a failure have their share of the baseline's errors.
+        long usual = Math.min(errors, of(BASELINE, result.policy()).likely().errors());
+        double before = ProxyScenario.BEFORE_FAILURE;
+        return Math.min(1, (errors - before * usual) / (1 - before) / replayed.size());
+    }
+
+    /** Returns the origin load over time, relative to the user's baseline. It is empty without caches, or if either hit rate is only a bound. */
+    List<OriginRequests.Point> originLoad(Prediction result) {
+        OriginRequests own = result.likely().origin();
+        OriginRequests usual = baseline().likely().origin();
+        return own == null
+                        || usual == null
+                        || result.hits().isLowerBound()
+                        || baseline().hits().isLowerBound()
+                ? List.of()
+                : own.over(usual);
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.ProxyScenario.Machine;
 import dev.orrery.reports.balance.ReplayWindow.Entry;
+import dev.orrery.reports.balance.WarmCaches.Lookup;
 import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.nodes.ProxyRules.Backend;
 import dev.orrery.reports.queueing.ServerLog;
@@ -15,6 +16,7 @@ import dev.orrery.sim.cpu.CpuConfig;
 import dev.orrery.sim.random.Distribution;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.workload.CacheEntry;
 import dev.orrery.sim.workload.TimedRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,8 +27,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The servers and the work of their requests, as far as a log shows them. */
 final class PoolModel {
@@ -49,11 +54,18 @@ final class PoolModel {
 
     private final List<Entry> entries;
     private final SimulationInput settings;
+    private final @Nullable WarmCaches caches;
 
     /** The positions of each server's requests among the entries. */
     private final Map<Backend, List<Integer>> served = new LinkedHashMap<>();
 
-    PoolModel(List<Entry> entries, List<Backend> servers, ChosenPlacement input, SimulationInput settings) {
+    PoolModel(
+            List<Entry> entries,
+            List<Backend> servers,
+            ChosenPlacement input,
+            SimulationInput settings,
+            @Nullable WarmCaches caches) {
+        this.caches = caches;
         this.entries = entries;
         this.settings = settings;
         Map<String, Backend> byName = new LinkedHashMap<>();
@@ -140,16 +152,44 @@ final class PoolModel {
                         served.keySet().stream().map(this::log).toList());
     }
 
-    /** Returns the logged requests with their service times as durations, so that a queue is no incident. */
+    /** Returns the logged requests with their service times as durations, so that neither a queue nor a cold cache is an incident. */
     List<LoggedRequest> withoutWaiting() {
         List<LoggedRequest> requests = new ArrayList<>();
-        models.forEach((server, model) -> {
-            double[] work = log(server).work(model.likely());
-            for (int i = 0; i < work.length; i++) {
-                requests.add(entries.get(served(server).get(i)).logged().withDuration((long) work[i]));
-            }
-        });
+        withoutLookups(work(server -> Objects.requireNonNull(models.get(server)).likely()))
+                .forEach((server, work) -> {
+                    for (int i = 0; i < work.length; i++) {
+                        requests.add(
+                                entries.get(served(server).get(i)).logged().withDuration((long) Math.max(0, work[i])));
+                    }
+                });
         return requests;
+    }
+
+    /** Returns the service times of each server's requests, if it has some workers. */
+    private Map<Backend, double[]> work(Function<Backend, Workers> workers) {
+        Map<Backend, double[]> times = new LinkedHashMap<>();
+        served.keySet().forEach(server -> times.put(server, log(server).work(workers.apply(server))));
+        return times;
+    }
+
+    private Lookup lookup(int entry) {
+        return caches == null ? Lookup.NONE : caches.lookup(entries.get(entry));
+    }
+
+    /** Removes the usual difference between hits and misses, so that a server with popular keys does not look fast. */
+    private Map<Backend, double[]> withoutLookups(Map<Backend, double[]> times) {
+        LookupTimes all = new LookupTimes();
+        times.forEach((server, own) -> IntStream.range(0, own.length)
+                .forEach(i -> all.add(lookup(served(server).get(i)), own[i])));
+        Map<Lookup, Double> excesses = all.excesses();
+        Map<Backend, double[]> levelled = new LinkedHashMap<>();
+        times.forEach((server, own) -> levelled.put(
+                server,
+                IntStream.range(0, own.length)
+                        .mapToDouble(i -> own[i]
+                                - excesses.getOrDefault(lookup(served(server).get(i)), 0.0))
+                        .toArray()));
+        return levelled;
     }
 
     boolean contradictsWorkers() {
@@ -178,9 +218,9 @@ final class PoolModel {
             Function<ServerModel, Workers> choice,
             double scale,
             int seed) {
-        Map<Backend, double[]> times = new LinkedHashMap<>();
-        served.keySet().forEach(server -> times.put(server, log(server).work(choice.apply(model(server)))));
-        double[] means = times.values().stream()
+        Map<Backend, double[]> times = work(server -> choice.apply(model(server)));
+        Map<Backend, double[]> levelled = withoutLookups(times);
+        double[] means = levelled.values().stream()
                 .filter(own -> own.length > 0)
                 .mapToDouble(PoolModel::mean)
                 .sorted()
@@ -188,7 +228,9 @@ final class PoolModel {
         double[] work = entries.stream().mapToDouble(Entry::duration).toArray();
         List<Machine> machines = new ArrayList<>();
         times.forEach((server, own) -> {
-            long percent = namesServers && own.length > 1 ? percent(own, means[(means.length - 1) / 2]) : 100;
+            long percent = namesServers && own.length > 1
+                    ? percent(Objects.requireNonNull(levelled.get(server)), means[(means.length - 1) / 2])
+                    : 100;
             machines.add(new Machine(server, choice.apply(model(server)), percent));
             for (int i = 0; i < own.length; i++) {
                 work[served(server).get(i)] = own[i] * 100 / percent;
@@ -202,19 +244,49 @@ final class PoolModel {
         }
         Distribution assumed =
                 Distribution.exponential(Objects.requireNonNullElse(settings.serviceTime(), DEFAULT_SERVICE_NANOS));
+        IntToDoubleFunction nanos = index -> {
+            Entry entry = entries.get(index);
+            return scale
+                    * (hasAssumedWork(entry) ? assumed.sample(random) : entry.work() < 0 ? work[index] : entry.work());
+        };
+        List<TimedRequest> requests =
+                caches == null ? withOwnTimes(arrivals, nanos, seed) : withLookupTimes(arrivals, nanos, known, random);
+        return new ProxyScenario(machines, options, requests, caches == null ? 0 : caches.missRate(), new Seed(seed));
+    }
+
+    /** Gives each request the service time of an entry. Each seed shifts the requests by one arrival, so that round robin also gives them to other servers. */
+    private static List<TimedRequest> withOwnTimes(List<TimedRequest> arrivals, IntToDoubleFunction nanos, int seed) {
         List<TimedRequest> requests = new ArrayList<>();
         for (TimedRequest arrival : arrivals) {
-            // Each seed shifts the requests by one arrival, so that round robin also gives them to other servers.
             int index = (requests.size() + seed - 1) % arrivals.size();
-            Entry entry = entries.get(index);
-            double nanos =
-                    hasAssumedWork(entry) ? assumed.sample(random) : entry.work() < 0 ? work[index] : entry.work();
             requests.add(new TimedRequest(
                     arrival.at(),
-                    1000 * Math.round(scale * nanos / 1000),
+                    rounded(nanos.applyAsDouble(index)),
                     arrivals.get(index).key()));
         }
-        return new ProxyScenario(machines, options, requests, new Seed(seed));
+        return requests;
+    }
+
+    /** Gives each request the service times of a random logged hit and a random logged miss. */
+    private List<TimedRequest> withLookupTimes(
+            List<TimedRequest> arrivals, IntToDoubleFunction nanos, List<Integer> known, RandomStream random) {
+        LookupTimes times = new LookupTimes();
+        (known.isEmpty() ? IntStream.range(0, entries.size()).boxed().toList() : known)
+                .forEach(index -> times.add(lookup(index), nanos.applyAsDouble(index)));
+        List<TimedRequest> requests = new ArrayList<>();
+        for (TimedRequest arrival : arrivals) {
+            CacheEntry entry = Objects.requireNonNull(arrival.cached()).entry();
+            boolean isCacheable = entry.size() > 0;
+            long work = rounded(times.sample(isCacheable ? Lookup.HIT : Lookup.NONE, random));
+            long miss = isCacheable ? rounded(times.sample(Lookup.MISS, random)) : work;
+            requests.add(new TimedRequest(arrival.at(), work, arrival.key(), new TimedRequest.Cached(miss, entry)));
+        }
+        return requests;
+    }
+
+    /** Rounds to microseconds, which keeps the scenario short. */
+    private static long rounded(double nanos) {
+        return 1000 * Math.round(nanos / 1000);
     }
 
     /** Returns a server's mean service time in per cent of the usual time, or 100 if chance explains the difference. */

@@ -4,14 +4,17 @@ import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.time.Durations;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one policy under one condition.
  *
  * @param runs the runs with the most likely, the highest and the lowest capacity
+ * @param cold the fraction of the requests that miss a cache that the log had not filled yet
  */
-record Prediction(String condition, String policy, List<Run> runs) {
+record Prediction(String condition, String policy, List<Run> runs, double cold) {
     /** The factor within which two latencies count as equal. */
     static final double TOLERANCE = 1.25;
 
@@ -24,6 +27,7 @@ record Prediction(String condition, String policy, List<Run> runs) {
      * @param set the values for {@code orrery run --set} that reproduce it
      * @param busyWorkers the highest number of workers that a server's requests need on average
      * @param utilisation the highest fraction of its capacity that a server's requests need
+     * @param origin null without caches
      */
     record Run(
             List<String> set,
@@ -33,9 +37,18 @@ record Prediction(String condition, String policy, List<Run> runs) {
 
             double busyWorkers,
             double utilisation,
-            boolean isOverloaded) {
+            boolean isOverloaded,
+            @Nullable OriginRequests origin) {
+        long p50() {
+            return latency.median();
+        }
+
         long p99() {
             return latency.quantile(0.99);
+        }
+
+        long mean() {
+            return latency.count() == 0 ? 0 : latency.mean();
         }
     }
 
@@ -48,9 +61,15 @@ record Prediction(String condition, String policy, List<Run> runs) {
         return 1 / runs.get(PoolModel.LOWEST).utilisation;
     }
 
-    /** Returns the lowest and highest value of a quantile, in nanoseconds. */
-    LongSummaryStatistics range(double rank) {
-        return runs.stream().mapToLong(run -> run.latency.quantile(rank)).summaryStatistics();
+    /** Returns the lowest and highest value of a latency, in nanoseconds. */
+    LongSummaryStatistics range(ToLongFunction<Run> latency) {
+        return runs.stream().mapToLong(latency).summaryStatistics();
+    }
+
+    /** Returns the hit rate from the change on, which is 0 without caches. */
+    CacheReplay.Result hits() {
+        OriginRequests origin = likely().origin;
+        return new CacheReplay.Result(origin == null ? 0 : origin.hitRate(), cold);
     }
 
     /** Whether a server is overloaded in all runs, in some runs or in none. */
@@ -65,10 +84,10 @@ record Prediction(String condition, String policy, List<Run> runs) {
         return overloaded == runs.size() ? Overload.YES : overloaded > 0 ? Overload.POSSIBLE : Overload.NO;
     }
 
-    /** Formats a quantile, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
-    String text(double rank) {
-        long likely = likely().latency.quantile(rank);
-        LongSummaryStatistics range = range(rank);
+    /** Formats a latency, as a range if the runs disagree. An overloaded server's latency only shows the length of the log. */
+    String text(ToLongFunction<Run> latency) {
+        long likely = latency.applyAsLong(likely());
+        LongSummaryStatistics range = range(latency);
         return switch (overload()) {
             case YES -> "overloaded";
             case POSSIBLE -> Durations.brief(range.getMin()) + " to overloaded";
@@ -81,7 +100,7 @@ record Prediction(String condition, String policy, List<Run> runs) {
 
     /** Returns whether p99 is near another policy's p99 or below it in each run, with at most 1% more failed requests. */
     boolean keepsUpWith(Prediction other) {
-        return range(0.99).getSum() <= NEAR * other.range(0.99).getSum()
+        return range(Run::p99).getSum() <= NEAR * other.range(Run::p99).getSum()
                 && IntStream.range(0, runs.size())
                         .allMatch(i -> runs.get(i).p99()
                                 <= TOLERANCE * other.runs.get(i).p99())

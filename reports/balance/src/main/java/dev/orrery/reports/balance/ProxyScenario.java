@@ -3,6 +3,7 @@ package dev.orrery.reports.balance;
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Server;
+import dev.orrery.algorithms.proxy.LoadBalancer;
 import dev.orrery.reports.balance.Prediction.Run;
 import dev.orrery.reports.nodes.ProxyRules.Backend;
 import dev.orrery.reports.queueing.Workers;
@@ -22,6 +23,7 @@ import dev.orrery.sim.random.Seed;
 import dev.orrery.sim.request.LatencyDistribution;
 import dev.orrery.sim.request.RequestCounts;
 import dev.orrery.sim.time.Durations;
+import dev.orrery.sim.workload.CacheEntry;
 import dev.orrery.sim.workload.TimedRequest;
 import dev.orrery.sim.workload.shared.Requests;
 import java.util.ArrayList;
@@ -36,8 +38,10 @@ import java.util.stream.Stream;
  * A scenario for the {@code load-balancer} system. Its variants are lists of values for {@code orrery run --set}.
  *
  * @param options the options of the system, without {@code servers}
+ * @param missRate the fraction of the cacheable requests that missed in the log; 0 without caches
  */
-record ProxyScenario(List<Machine> servers, Map<String, String> options, List<TimedRequest> arrivals, Seed seed) {
+record ProxyScenario(
+        List<Machine> servers, Map<String, String> options, List<TimedRequest> arrivals, double missRate, Seed seed) {
     static final String FILE = "scenario.yaml";
     static final int SLOWDOWN = 3;
     static final int ERROR_PERCENT = 50;
@@ -56,13 +60,43 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
         int slots() {
             return Math.min(workers.count(), backend.limit());
         }
+
+        /** Returns the same machine with another line in the configuration. */
+        Machine as(Backend other) {
+            return new Machine(other, workers, percent);
+        }
     }
+
+    /**
+     * A variant of the scenario.
+     *
+     * @param victim the position of the server that dies, or -1
+     * @param returnsErrors whether that server fails some requests instead
+     * @param caches the initial contents of the caches, by the position of their server
+     */
+    record Variant(
+            Map<String, String> options,
+            List<Machine> pool,
+            int victim,
+            boolean returnsErrors,
+            Map<Integer, List<CacheEntry>> caches) {}
 
     /** Returns a server's mean service time in nanoseconds. */
     double serviceNanos(Machine server) {
-        return Math.max(
-                1,
-                arrivals.stream().mapToLong(TimedRequest::workNanos).average().orElse(0) * server.percent / 100);
+        return serviceNanos(server, missRate);
+    }
+
+    /** Returns a server's mean service time in nanoseconds, if a fraction of its lookups miss. */
+    double serviceNanos(Machine server, double misses) {
+        double mean = arrivals.stream()
+                .mapToDouble(request -> request.workNanos() + misses * (request.missNanos() - request.workNanos()))
+                .average()
+                .orElse(0);
+        return Math.max(1, mean * server.percent / 100);
+    }
+
+    private static long longestWork(TimedRequest request) {
+        return Math.max(request.workNanos(), request.missNanos());
     }
 
     /** Returns the requests per second at which a server saturates. */
@@ -73,7 +107,7 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
     /** Returns the nanoseconds for which a client waits.  */
     long patience() {
         long longest =
-                arrivals.stream().mapToLong(TimedRequest::workNanos).max().orElse(0);
+                arrivals.stream().mapToLong(ProxyScenario::longestWork).max().orElse(0);
         long percent = servers.stream().mapToLong(Machine::percent).reduce(100, Math::max);
         return (5 + SLOWDOWN * longest / 100 * percent / MINUTE) * MINUTE;
     }
@@ -86,7 +120,7 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
     /** Returns the duration of the written scenario. It ends soon after the log, because idle time would lower the utilisation. */
     private String shortDuration() {
         long end = arrivals.stream()
-                .mapToLong(request -> request.at() + request.workNanos())
+                .mapToLong(request -> request.at() + longestWork(request))
                 .max()
                 .orElse(0);
         return (end / SECOND + 2) + "s";
@@ -134,14 +168,19 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
                 + (server + 1) + "}, at: " + Durations.format(failureTime()) + "}]";
     }
 
-    String text() {
-        return text(arrivals);
+    /** Returns the text of the scenario, in which some of the first requests only warm the caches. */
+    String text(int warmUpRequests) {
+        return text(arrivals, arrivals.get(warmUpRequests).at());
     }
 
-    private String text(List<TimedRequest> listed) {
+    private String text(List<TimedRequest> listed, long warmUp) {
         List<String> text = new ArrayList<>();
         text.add("# Written by orrery balance --simulate. Edit this file, and start it with orrery run.");
-        text.addAll(List.of("name: balance", "seed: " + seed, "duration: " + shortDuration(), "warm-up: 0s"));
+        text.addAll(List.of(
+                "name: balance",
+                "seed: " + seed,
+                "duration: " + shortDuration(),
+                "warm-up: " + Durations.format(warmUp)));
         text.addAll(List.of("system:", "  name: load-balancer", "  nodes:   # a core processes one request at a time"));
         nodes(servers).forEach(node -> text.add("    - " + node));
         text.addAll(List.of("  options:", "    servers:   # in the order of the nodes"));
@@ -151,7 +190,8 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
         text.add("# faults: " + failure(0, false));
         text.addAll(List.of("workload:", "  name: requests", "  timeout: " + Durations.format(patience())));
 
-        text.add("  arrivals:   # start, service time, key");
+        text.add("  arrivals:   # start, "
+                + (options.containsKey("cache-size") ? "hit time|miss time|entry|size" : "service time") + ", key");
         listed.forEach(request -> text.add("    - " + Flow.quoted(request.toString())));
         return String.join("\n", text) + "\n";
     }
@@ -159,26 +199,24 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
     /**
      * Runs a variant.
      *
-     * @param dead the position of the server that dies, or -1
-     * @param returnsErrors whether that server fails some requests instead
      * @throws IllegalArgumentException if the system does not accept a setting
      */
-    Run run(Map<String, String> policy, List<Machine> pool, int dead, boolean returnsErrors) {
-        List<String> set = new ArrayList<>(withOptions(policy));
-        if (!pool.equals(servers)) {
-            set.addAll(List.of("system.nodes=" + nodes(pool), "system.options.servers=" + lines(pool)));
+    Run run(Variant variant) {
+        List<String> set = new ArrayList<>(withOptions(variant.options));
+        if (!variant.pool.equals(servers)) {
+            set.addAll(List.of("system.nodes=" + nodes(variant.pool), "system.options.servers=" + lines(variant.pool)));
         }
-        if (dead >= 0) {
-            set.add("faults=" + failure(dead, returnsErrors));
+        if (variant.victim >= 0) {
+            set.add("faults=" + failure(variant.victim, variant.returnsErrors));
         }
         set.add("duration=" + duration());
-        FinishedRun run = execute(set);
+        FinishedRun run = execute(set, variant.caches);
         SystemSpec system = run.executedScenario().system();
         if (run.broken() != null && system.hooks().usesPlugins(system.options())) {
-            throw new IllegalArgumentException("the policy " + policy.get("policy") + " failed: "
+            throw new IllegalArgumentException("the policy " + variant.options.get("policy") + " failed: "
                     + run.result().checks().get(0).message().replace('\n', ' '));
         }
-        return measure(set, run, pool, dead);
+        return measure(set, run, variant.pool, variant.victim);
     }
 
     private Run measure(List<String> set, FinishedRun run, List<Machine> pool, int dead) {
@@ -206,7 +244,8 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
                 responses.put(server.name(), load.requests() - load.failures());
             }
             if (index != dead) {
-                double service = serviceNanos(machine);
+                double service =
+                        serviceNanos(machine, (double) load.misses() / Math.max(1, load.hits() + load.misses()));
                 double busy = load.requests() * service / (span() - from + service);
                 busyWorkers = Math.max(busyWorkers, busy);
                 utilisation = Math.max(utilisation, busy / machine.slots());
@@ -216,12 +255,15 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
         }
         Load load = Load.of(Members.of(0, used), responses);
 
-        return new Run(set, latency, counts.decided() - counts.ok(), load, busyWorkers, utilisation, isOverloaded);
+        OriginRequests origin =
+                options.containsKey("cache-size") ? OriginRequests.of(run, from, failureTime(), span()) : null;
+        return new Run(
+                set, latency, counts.decided() - counts.ok(), load, busyWorkers, utilisation, isOverloaded, origin);
     }
 
-    private FinishedRun execute(List<String> variant) {
+    private FinishedRun execute(List<String> variant, Map<Integer, List<CacheEntry>> caches) {
         // The other arrivals bypass the parser, to save time.
-        String text = text(arrivals.subList(0, 1));
+        String text = text(arrivals.subList(0, 1), 0);
         ScenarioReader.Reading reading = ScenarioReader.read(FILE, text, new Overrides(variant), Catalog.onClassPath());
         Scenario scenario = reading.scenario();
         if (scenario == null) {
@@ -240,6 +282,11 @@ record ProxyScenario(List<Machine> servers, Map<String, String> options, List<Ti
                 read.zones(),
                 read.driver(),
                 read.planned());
-        return Runs.run(Subject.of(scenario.withWorkload(all), text), seed, RunOptions.LEAN.keepGoing(true));
+        SystemSpec warm = new SystemSpec(
+                new LoadBalancer(caches),
+                scenario.system().nodes(),
+                scenario.system().options());
+        return Runs.run(
+                Subject.of(scenario.withSystem(warm).withWorkload(all), text), seed, RunOptions.LEAN.keepGoing(true));
     }
 }

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a log that is simulated. The log is cut into parts that fit into a scenario, and the busiest part is kept. */
+/** The part of a log that is simulated. The log is cut into parts that fit into a scenario, and the busiest part is kept. With caches,
+ * a part counts only until another follows, unless the earlier requests had filled the caches. */
 public final class ReplayWindow {
 
     private static final long MILLISECOND = 1_000_000;
@@ -29,6 +31,9 @@ public final class ReplayWindow {
 
     private static final int BYTES_PER_ENTRY = 36;
 
+    /** The further bytes of a request with its miss time and its cache entry. */
+    private static final int BYTES_FOR_CACHE = 22;
+
     /**
      * A request to replay.
      *
@@ -38,8 +43,17 @@ public final class ReplayWindow {
      * @param key the value that the balancer hashes, with one character per byte
      * @param server the logged server, by its configured name
      * @param isSentOnce whether the balancer does not retry it after a server may have received it
+     * @param position its number in the {@link CacheReplay}; negative if it is not there
      */
-    record Entry(long at, long work, long queued, String key, String server, boolean isSentOnce, LoggedRequest logged) {
+    record Entry(
+            long at,
+            long work,
+            long queued,
+            String key,
+            String server,
+            boolean isSentOnce,
+            int position,
+            LoggedRequest logged) {
         long duration() {
             return Math.max(0, logged.duration());
         }
@@ -48,12 +62,16 @@ public final class ReplayWindow {
             return logged.kind() == RequestKind.REJECTED;
         }
 
-        Entry startingAt(long start) {
-            return new Entry(start, work, queued, key, server, isSentOnce, logged);
+        Entry with(long start, String name) {
+            return new Entry(start, work, queued, key, name, isSentOnce, position, logged);
         }
     }
 
+    private final int servers;
     private final int maxRequests;
+    private Map<String, String> names = Map.of();
+    private boolean isBestWarm;
+    private boolean isPartWarm;
     private List<Entry> best = List.of();
     private List<Entry> part = new ArrayList<>();
     private double bestRate;
@@ -66,10 +84,18 @@ public final class ReplayWindow {
 
     /** Creates an empty window. It is smaller for a large pool, because each choice of a server costs more CPU time. */
     public ReplayWindow(int servers) {
+        this.servers = servers;
         maxRequests = servers <= 32 ? 10_000 : 4_000;
     }
 
-    void add(LoggedRequest request, String key, String server, boolean isSentOnce, RequestReader log) {
+    /** Offers a request, before any caches get it. */
+    void add(
+            LoggedRequest request,
+            String key,
+            String server,
+            boolean isSentOnce,
+            RequestReader log,
+            @Nullable CacheReplay caches) {
         if (request.kind() == RequestKind.CONNECTION) {
             upgraded++;
             return;
@@ -81,12 +107,23 @@ public final class ReplayWindow {
         reader = log;
         String millis = log.field("Tw");
         long queued = millis != null && millis.matches("\\d{1,9}") ? MILLISECOND * Long.parseLong(millis) : 0;
-        Entry entry = new Entry(request.start(), work(log), queued, key, server, isSentOnce, request);
+        int position = caches == null || key.isEmpty() ? -1 : caches.requests;
+        Entry entry = new Entry(request.start(), work(log), queued, key, server, isSentOnce, position, request);
         if (!part.isEmpty() && (part.size() == maxRequests || partBytes > MAX_BYTES || distance(entry) > MAX_NANOS)) {
             close(Math.min(MAX_NANOS, distance(entry)));
         }
+        if (part.isEmpty()) {
+            isPartWarm = caches == null || caches.fills(servers);
+        }
         part.add(entry);
-        partBytes += BYTES_PER_ENTRY + Flow.quoted(key).length();
+        partBytes += BYTES_PER_ENTRY
+                + (caches == null ? 0 : BYTES_FOR_CACHE)
+                + Flow.quoted(key).length();
+    }
+
+    /** Gives some logged servers their configured names. */
+    void rename(Map<String, String> configured) {
+        names = configured;
     }
 
     private static long work(RequestReader log) {
@@ -105,8 +142,9 @@ public final class ReplayWindow {
 
     private void close(long nanos) {
         double rate = part.size() / (nanos + 1.0);
-        if (rate > bestRate) {
+        if (rate > bestRate || (!isBestWarm && 2 * part.size() > best.size())) {
             best = part;
+            isBestWarm = isPartWarm;
             bestRate = rate;
         }
         part = new ArrayList<>();
@@ -140,7 +178,8 @@ public final class ReplayWindow {
                         .toList(),
                 resolution > MILLISECOND ? resolution : 1);
         return IntStream.range(0, best.size())
-                .mapToObj(i -> best.get(i).startingAt(visits.get(i).start()))
+                .mapToObj(i -> best.get(i)
+                        .with(visits.get(i).start(), names.getOrDefault(best.get(i).server, best.get(i).server)))
                 .sorted(Comparator.comparingLong(Entry::at))
                 .toList();
     }

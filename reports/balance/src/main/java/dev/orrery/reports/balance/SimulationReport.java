@@ -2,26 +2,21 @@ package dev.orrery.reports.balance;
 
 import static dev.orrery.reports.text.Format.percent;
 
-import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.reports.balance.Prediction.Overload;
+import dev.orrery.reports.balance.Prediction.Run;
 import dev.orrery.reports.balance.ProxyScenario.Machine;
 import dev.orrery.reports.balance.Sheet.Kind;
-import dev.orrery.reports.plot.Axis;
-import dev.orrery.reports.plot.BarPlot;
-import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.plot.Table;
-import dev.orrery.reports.queueing.ServerModel;
 import dev.orrery.reports.text.Format;
 import dev.orrery.sim.time.Durations;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The results of {@code balance --simulate} as sentences, a table, a chart and JSON. */
@@ -38,6 +33,7 @@ public final class SimulationReport {
     private final LogFit fit;
     private final PoolModel pool;
 
+    private final PolicyAdvice advice;
     private final Headroom headroom;
 
     private final Map<Assumption, String> broken;
@@ -53,28 +49,41 @@ public final class SimulationReport {
         scenario = comparison.scenarios.get(0);
         pool = comparison.pool;
         headroom = Headroom.of(comparison);
-        baseline = comparison.results.get(0);
+        baseline = comparison.baseline();
+        advice = new PolicyAdvice(comparison);
         fit = new LogFit(comparison);
         broken = Assumption.brokenIn(comparison, uncertainties);
     }
 
     /** Returns the policy and the simulated traffic, in one line. */
     public String subject() {
-        int requests = comparison.entries.size();
+        int requests = comparison.replayed.size();
         long total = comparison.settings.window().total();
         return (baseline.policy().equals("hash") ? comparison.input.description() : baseline.policy()) + ", "
                 + Format.count(comparison.input.placement().members().size(), "server") + ", "
                 + Format.count(requests, "request") + " in "
                 + Durations.brief(scenario.span())
-                + (requests < total ? " (the busiest part of " + Format.count(total) + ")" : "");
+                + (requests == total
+                        ? ""
+                        : " (the " + (comparison.caches == null ? "busiest" : "warm") + " part of "
+                                + Format.count(total) + ")");
     }
 
-    /** Returns the main results: the headroom, the effects of a slow and a dead server, and the best policy, or why they are unknown. */
+    /** Returns the main results: the headroom, the effect of each change, and the best policy, or why they are unknown. */
     public List<String> headlines() {
+        return sentences(effects());
+    }
+
+    /** Returns the main results that the {@linkplain #whatIfTable table of changes} does not show. */
+    public List<String> conclusion() {
+        return sentences(List.of());
+    }
+
+    private List<String> sentences(List<String> effects) {
         List<String> lines = new ArrayList<>();
         if (comparison.rejected() > 0) {
             lines.add("The pool has no headroom: the proxy already rejected " + Format.count(comparison.rejected())
-                    + " of " + Format.count(comparison.entries.size(), "request") + ".");
+                    + " of " + Format.count(comparison.replayed.size(), "request") + ".");
         }
         if (!hasModel()) {
             broken.keySet().stream()
@@ -87,21 +96,55 @@ public final class SimulationReport {
         if (comparison.rejected() == 0) {
             lines.add(isReliable() ? describeHeadroom() : "The headroom is unknown.");
         }
+        lines.addAll(effects);
+        originAfterFailure().ifPresent(lines::add);
+        lines.addAll(
+                !broken.isEmpty()
+                        ? broken.values()
+                        : List.of(
+                                isReliable()
+                                        ? advice.text()
+                                        : "The log has no durations, so the runs do not show one best policy."));
+        return lines;
+    }
+
+    private List<String> effects() {
+        List<String> lines = new ArrayList<>();
         if (!broken.containsKey(Assumption.OPEN_ARRIVALS)) {
-            lines.add("If " + comparison.victim(baseline.policy()) + " is " + ProxyScenario.SLOWDOWN + " times slower, "
+            lines.add("If " + victim() + " is " + ProxyScenario.SLOWDOWN + " times slower, "
                     + outcome(PolicyComparison.SLOW));
         }
-        lines.addAll(
-                broken.isEmpty()
-                        ? List.of(
-                                "If it dies, " + outcome(PolicyComparison.DEAD),
-                                "If it answers " + ProxyScenario.ERROR_PERCENT + "% of its requests with 503, "
-                                        + "the error rate is "
-                                        + percent(errorRate(comparison.of(PolicyComparison.FAILING, baseline.policy())))
-                                        + " from then on.",
-                                advice())
-                        : broken.values());
+        if (broken.isEmpty()) {
+            lines.add("If it dies, " + outcome(PolicyComparison.DEAD));
+            lines.add("If it answers " + ProxyScenario.ERROR_PERCENT + "% of its requests with 503, the error rate is "
+                    + percent(comparison.errorRate(comparison.of(PolicyComparison.FAILING, baseline.policy())))
+                    + " from then on.");
+            for (Prediction planned : comparison.under(PolicyComparison.PLANNED)) {
+                lines.add("After the planned change, "
+                        + (comparison.caches == null
+                                ? ""
+                                : "the hit rate is " + planned.hits().text() + " instead of "
+                                        + baseline.hits().text() + ", and ")
+                        + outcome(PolicyComparison.PLANNED));
+            }
+        }
         return lines;
+    }
+
+    private String victim() {
+        return comparison.victim(baseline.policy());
+    }
+
+    private Optional<String> originAfterFailure() {
+        Prediction dead = comparison.of(PolicyComparison.DEAD, baseline.policy());
+        List<OriginRequests.Point> curve = isWithheld(dead) ? List.of() : comparison.originLoad(dead);
+        return curve.size() < 2
+                ? Optional.empty()
+                : Optional.of("If " + victim() + " dies, the origin load is "
+                        + Format.times(curve.getFirst().load()) + " over the first "
+                        + Durations.brief(curve.getFirst().nanos()) + ", and "
+                        + Format.times(curve.getLast().load()) + " over "
+                        + Durations.brief(curve.getLast().nanos()) + ".");
     }
 
     private String describeHeadroom() {
@@ -117,45 +160,7 @@ public final class SimulationReport {
                 + fit.served.aboutIdleNodes("This counts on all servers, but no replayed request was logged for");
     }
 
-    private String advice() {
-        String best = recommended();
-        if (best == null) {
-            return "The runs do not show one best policy.";
-        }
-        boolean needsZone = best.matches("least-connections|two-choices")
-                && comparison.input.group().product() == Algorithm.NGINX
-                && !comparison.input.group().rules().hasZone();
-        Prediction failing = comparison.of(PolicyComparison.FAILING, best);
-        boolean attractsErrors = !failing.failsNoMoreThan(comparison.of(PolicyComparison.FAILING, baseline.policy()));
-        return weakness(best)
-                        .map(own -> "Use " + best + ". " + gain(own, comparison.of(own.condition(), best)))
-                        .orElse("Keep " + best + ": it is best or nearly best with working, slow and dead servers.")
-                + (attractsErrors
-                        ? " However, it sends more requests to a failing server, so that the error rate is "
-                                + percent(errorRate(failing)) + "."
-                        : "")
-                + (needsZone ? " With several nginx workers, the upstream needs a 'zone'." : "");
-    }
-
-    /** Returns the first result of the user's policy that is clearly worse than that of another policy. */
-    private Optional<Prediction> weakness(String other) {
-        return comparison.results.stream()
-                .filter(own -> own.policy().equals(baseline.policy())
-                        && !own.condition().equals(PolicyComparison.FAILING)
-                        && own.isShownWorseThan(comparison.of(own.condition(), other)))
-                .findFirst();
-    }
-
-    private String gain(Prediction own, Prediction better) {
-        return "In the row '" + own.condition() + "', "
-                + (own.failsNoMoreThan(better)
-                        ? "p99 is then " + better.text(0.99) + " instead of " + own.text(0.99)
-                        : "the error rate is then " + percent(errorRate(better)) + " instead of "
-                                + percent(errorRate(own)))
-                + ".";
-    }
-
-    private boolean hasModel() {
+    boolean hasModel() {
         return fit.warnings.isEmpty() && broken.keySet().stream().noneMatch(Assumption::decidesCapacity);
     }
 
@@ -180,10 +185,10 @@ public final class SimulationReport {
                 .toList();
     }
 
-    private String text(Prediction result, double rank) {
+    private String text(Prediction result, ToLongFunction<Run> latency) {
         return movesKeys(result) && result.overload() != Overload.YES
-                ? ">=" + Durations.brief(result.range(rank).getMin())
-                : result.text(rank);
+                ? ">=" + Durations.brief(result.range(latency).getMin())
+                : result.text(latency);
     }
 
     /** Returns the key numbers by their names. */
@@ -194,7 +199,7 @@ public final class SimulationReport {
                 hasHeadroom() ? growth(headroom.withAll()) : comparison.rejected() > 0 ? "no headroom" : "unknown");
         claims().stream()
                 .filter(result -> hasModel())
-                .forEach(result -> numbers.putIfAbsent("p99, " + result.condition(), result.text(0.99)));
+                .forEach(result -> numbers.putIfAbsent("p99, " + result.condition(), result.text(Run::p99)));
         return numbers;
     }
 
@@ -213,34 +218,34 @@ public final class SimulationReport {
     }
 
     private @Nullable String recommended() {
-        return isReliable() && broken.isEmpty()
-                ? comparison
-                        .winner()
-                        .filter(best ->
-                                best.equals(baseline.policy()) || weakness(best).isPresent())
-                        .orElse(null)
-                : null;
+        return isReliable() && broken.isEmpty() ? advice.best().orElse(null) : null;
     }
 
-    /** Returns the fraction of the requests that fail while a condition holds. */
-    private double errorRate(Prediction result) {
-        long errors = result.likely().errors();
-        // The requests before a failure have their share of the baseline's errors.
-        double before = List.of(PolicyComparison.DEAD, PolicyComparison.FAILING).contains(result.condition())
-                ? ProxyScenario.BEFORE_FAILURE
-                : 0;
-        long usual = comparison
-                .of(PolicyComparison.BASELINE, result.policy())
-                .likely()
-                .errors();
-        return Math.min(1, (errors - before * Math.min(errors, usual)) / (1 - before) / comparison.entries.size());
+    /**
+     * Returns the present hit rate, and the hit rate after a planned change.
+     *
+     * @throws IllegalArgumentException if the change is not predicted
+     */
+    List<CacheReplay.Result> hitRates() {
+        List<Prediction> planned = comparison.under(PolicyComparison.PLANNED);
+        if (planned.stream().anyMatch(this::isWithheld)) {
+            throw new IllegalArgumentException(
+                    "the hit rate after the change is unknown. " + String.join(" ", conclusion()));
+        }
+        return comparison.caches == null
+                ? List.of()
+                : Stream.concat(Stream.of(baseline), planned.stream())
+                        .map(Prediction::hits)
+                        .toList();
     }
 
     private String outcome(String condition) {
         Prediction result = comparison.under(condition).get(0);
-        String failures =
-                result.likely().errors() == 0 ? "" : "the error rate is " + percent(errorRate(result)) + ", and ";
-        String lowest = "p99 is at least " + Durations.brief(result.range(0.99).getMin());
+        String failures = result.likely().errors() == 0
+                ? ""
+                : "the error rate is " + percent(comparison.errorRate(result)) + ", and ";
+        String lowest =
+                "p99 is at least " + Durations.brief(result.range(Run::p99).getMin());
         if (result.overload() == Overload.YES) {
             return failures + "a server is overloaded, so its queue keeps growing.";
         }
@@ -250,7 +255,7 @@ public final class SimulationReport {
         }
         return failures
                 + (result.overload() == Overload.NO
-                        ? "p99 is " + result.text(0.99) + "."
+                        ? "p99 is " + result.text(Run::p99) + "."
                         : lowest + ", and a server may be overloaded.");
     }
 
@@ -260,77 +265,17 @@ public final class SimulationReport {
 
     /** Returns the basis of the results as lines of text, by subject. */
     public Map<String, List<String>> basis() {
+        SimulationBasis basis = new SimulationBasis(comparison);
         Map<String, List<String>> lines = new LinkedHashMap<>();
         lines.put(
                 "capacity",
-                broken.keySet().stream().anyMatch(Assumption::decidesCapacity) ? List.of("unknown") : capacity());
+                broken.keySet().stream().anyMatch(Assumption::decidesCapacity) ? List.of("unknown") : basis.capacity());
+        lines.put("caches", basis.caches());
         lines.put("fit", fit.lines);
-        lines.put("proxy", List.of(proxy()));
-        List<String> conditions = new ArrayList<>();
-        conditions.add(comparison.victim(baseline.policy()) + " is " + ProxyScenario.SLOWDOWN
-                + " times slower, or refuses connections or answers " + ProxyScenario.ERROR_PERCENT
-                + "% with 503 after " + Durations.brief(scenario.failureTime()) + "; or "
-                + comparison.added.name() + " is added");
-        comparison.under(PolicyComparison.BASELINE).stream()
-                .filter(other -> !comparison.victim(other.policy()).equals(comparison.victim(baseline.policy())))
-                .forEach(other -> conditions.add("with " + other.policy() + ", the faults hit its busiest server, "
-                        + comparison.victim(other.policy())));
-
-        lines.put("conditions", conditions);
+        lines.put("proxy", List.of(basis.proxy()));
+        lines.put("conditions", basis.conditions());
+        lines.values().removeIf(List::isEmpty);
         return lines;
-    }
-
-    private List<String> capacity() {
-        SimulationInput settings = comparison.settings;
-        Map<String, List<String>> alike = new LinkedHashMap<>();
-        for (Machine server : scenario.servers()) {
-            alike.computeIfAbsent(describe(server), text -> new ArrayList<>())
-                    .add(server.backend().server().name());
-        }
-        List<String> lines = new ArrayList<>();
-        alike.forEach((text, names) ->
-                lines.add((alike.size() == 1 ? "each server" : String.join(", ", names)) + ": " + text));
-        if (!pool.knowsCapacity()) {
-            lines.add(
-                    "the throughput never levelled off, so the capacity is a bound: ranges start at ample workers (--workers)");
-        }
-        long assumed = comparison.entries.stream().filter(pool::hasAssumedWork).count();
-        if (assumed > 0) {
-            lines.add("service times of " + Format.count(assumed, "request")
-                    + " are assumed to be exponential with a mean of "
-                    + Durations.brief(
-                            Objects.requireNonNullElse(settings.serviceTime(), PoolModel.DEFAULT_SERVICE_NANOS))
-                    + " (--service-time)");
-        }
-        return lines;
-    }
-
-    private String describe(Machine server) {
-        ServerModel model = pool.model(server.backend());
-        int most = Math.min(model.most().count(), server.backend().limit());
-        int fewest = Math.min(model.fewest().count(), server.backend().limit());
-        String time = Durations.brief((long) scenario.serviceNanos(server)) + " per request, ";
-        if (!pool.knowsCapacity(server.backend())) {
-            return time + "at least " + Format.count(fewest, server.workers().isShared() ? "shared core" : "worker");
-        }
-        return time + (fewest < most ? fewest + " to " : "")
-                + Format.count(most, server.workers().isShared() ? "shared core" : "worker") + ", "
-                + Format.number(Math.round(10 * scenario.capacity(server)) / 10.0) + " requests/s";
-    }
-
-    private String proxy() {
-        Map<String, String> options = comparison.input.group().rules().options();
-        options.remove("policy");
-        options.remove("rules");
-        String sentOnce = scenario.options().get("non-idempotent");
-        String configured = options.entrySet().stream()
-                .map(option -> option.getKey() + " " + option.getValue())
-                .collect(Collectors.joining(", "));
-        return "one process, " + (options.isEmpty() ? "assumed to time out and retry as nginx does" : configured)
-                + (sentOnce == null
-                        ? "; every request may be retried"
-                        : "; " + sentOnce + "% of the requests, such as POST, are retried only if they were not sent")
-                + ", and clients wait up to " + Durations.format(scenario.patience());
     }
 
     /** Returns the reasons to distrust the results. */
@@ -344,8 +289,8 @@ public final class SimulationReport {
                             + " Log the server, and times in milliseconds:"
                             + " $upstream_addr, $msec and $request_time in nginx, or option httplog in HAProxy");
         }
-        if (comparison.entries.size() < MIN_REQUESTS) {
-            warnings.add("p99 is a rough estimate with only " + Format.count(comparison.entries.size(), "request"));
+        if (comparison.replayed.size() < MIN_REQUESTS) {
+            warnings.add("p99 is a rough estimate with only " + Format.count(comparison.replayed.size(), "request"));
         }
         if (scenario.arrivals().stream().anyMatch(request -> request.key().contains("\uFFFD"))) {
             warnings.add("some keys are not valid UTF-8, so the simulation may hash them to other servers");
@@ -363,79 +308,99 @@ public final class SimulationReport {
         return sheet(comparison.results);
     }
 
+    /** Returns the user's policy under each condition, a planned change, and the other policies, as far as they are not withheld. */
+    List<Prediction> whatIfs() {
+        Stream<Prediction> changes = comparison.results.stream()
+                .filter(row -> row.policy().equals(baseline.policy())
+                        || row.condition().equals(PolicyComparison.PLANNED));
+        return Stream.concat(
+                        changes,
+                        comparison.under(PolicyComparison.BASELINE).stream().skip(1))
+                .filter(row -> !isWithheld(row))
+                .toList();
+    }
+
+    /** Returns the change that one of the {@link #whatIfs} stands for. */
+    String name(Prediction row) {
+        return switch (row.condition()) {
+            case PolicyComparison.SLOW -> victim() + " is " + ProxyScenario.SLOWDOWN + "x slower";
+            case PolicyComparison.DEAD -> victim() + " dies";
+            case PolicyComparison.FAILING -> victim() + " fails " + ProxyScenario.ERROR_PERCENT + "%";
+            case PolicyComparison.ADDED -> comparison.added.name() + " joins";
+            case PolicyComparison.PLANNED -> row.condition();
+            default -> row.equals(baseline) ? "no change" : comparison.describe(row.policy());
+        };
+    }
+
+    /** Returns a row for each single change: a fault, another server, the planned change, or another policy. */
+    public Table whatIfTable() {
+        return withResults(new Sheet<>("what-if", whatIfs()).text("what if", this::name))
+                .table(Integer.MAX_VALUE);
+    }
+
+    /** Adds the columns that people read. */
+    private Sheet<Prediction> withResults(Sheet<Prediction> sheet) {
+        sheet.column(
+                "maxOverMean",
+                "max/mean",
+                Kind.RATIO,
+                row -> row.likely().responses().maxOverMean());
+        if (comparison.caches != null) {
+            sheet.text("hit rate", row -> row.hits().text())
+                    .raw("hitRate", row -> row.hits().hitRate())
+                    .raw("coldMisses", Prediction::cold)
+                    .column("originLoad", "origin load", Kind.RATIO, this::originLoad);
+        }
+        return sheet.text("mean", row -> text(row, Run::mean))
+                .text("p50", row -> text(row, Run::p50))
+                .text("p99", row -> text(row, Run::p99))
+                .column("errorRate", "error rate", Kind.FRACTION, comparison::errorRate);
+    }
+
+    private @Nullable Double originLoad(Prediction row) {
+        List<OriginRequests.Point> curve = comparison.originLoad(row);
+        return curve.isEmpty() ? null : (Double) curve.getLast().load();
+    }
+
     private Sheet<Prediction> sheet(List<Prediction> rows) {
-        return new Sheet<>("simulation", rows)
+        Sheet<Prediction> sheet = new Sheet<>("simulation", rows)
                 .column("condition", "condition", Kind.TEXT, Prediction::condition)
                 .column("policy", "policy", Kind.TEXT, Prediction::policy)
-                .column("note", "note", Kind.TEXT, row -> row.policy().equals(baseline.policy()) ? "yours" : "")
-                .text("p50", row -> text(row, 0.5))
-                .text("p99", row -> text(row, 0.99))
-                .raw("p50Nanos", row -> row.likely().latency().median())
+                .column("note", "note", Kind.TEXT, row -> isOwn(row) ? "yours" : "")
+                .raw("p50Nanos", row -> row.likely().p50())
                 .raw("p99Nanos", row -> row.likely().p99())
                 .raw("errors", row -> row.likely().errors())
-                .column("errorRate", "error rate", Kind.FRACTION, this::errorRate)
+                .raw("errorRate", comparison::errorRate)
                 .raw("busiest", row -> row.likely().responses().mostLoaded())
-                .column(
-                        "maxOverMean",
-                        "max/mean",
-                        Kind.RATIO,
-                        row -> row.likely().responses().maxOverMean())
-                .raw("p50LowNanos", row -> row.range(0.5).getMin())
-                .raw("p50HighNanos", row -> row.range(0.5).getMax())
-                .raw("p99LowNanos", row -> row.range(0.99).getMin())
-                .raw("p99HighNanos", row -> row.range(0.99).getMax())
+                .raw("maxOverMean", row -> row.likely().responses().maxOverMean())
+                .raw("p50LowNanos", row -> row.range(Run::p50).getMin())
+                .raw("p50HighNanos", row -> row.range(Run::p50).getMax())
+                .raw("p99LowNanos", row -> row.range(Run::p99).getMin())
+                .raw("p99HighNanos", row -> row.range(Run::p99).getMax())
                 .raw("lowerBound", row -> !pool.knowsCapacity() || movesKeys(row))
                 .raw("overload", row -> row.overload().name().toLowerCase(Locale.ROOT))
                 .raw("workersNeeded", SimulationReport::workersNeeded)
-                .raw("withheld", this::isWithheld);
+                .raw("withheld", this::isWithheld)
+                .raw("meanNanos", row -> row.likely().mean());
+        return withResults(sheet);
     }
 
-    Plot plot() {
-        Map<String, List<Double>> millis = new LinkedHashMap<>();
-        List<Prediction> claims = claims();
-        claims.forEach(result -> millis.computeIfAbsent(result.policy(), policy -> new ArrayList<>())
-                .add((pool.knowsCapacity()
-                                ? result.likely().p99()
-                                : result.range(0.99).getMin())
-                        / 1e6));
-        List<BarPlot.Group> groups = new ArrayList<>();
-        millis.forEach((policy, values) ->
-                groups.add(new BarPlot.Group(policy + (groups.isEmpty() ? " (yours)" : ""), values)));
-        List<String> conditions = claims.stream()
-                .map(Prediction::condition)
-                .distinct()
-                .map(condition -> condition
-                        + (comparison.under(condition).stream()
-                                        .anyMatch(result -> result.likely().errors() > 0)
-                                ? " (with errors)"
-                                : ""))
-                .toList();
-        DoubleSummaryStatistics range =
-                millis.values().stream().flatMap(List::stream).collect(Collectors.summarizingDouble(value -> value));
+    private boolean isOwn(Prediction row) {
+        return row.policy().equals(baseline.policy()) && !row.condition().equals(PolicyComparison.PLANNED);
+    }
 
-        boolean isWide = range.getMin() > 0 && range.getMax() > 20 * range.getMin();
-        return new BarPlot(
-                "simulation",
-                (!hasModel()
-                                ? "No prediction: p99 of a rejected model,"
-                                : pool.knowsCapacity() ? "Predicted p99" : "Lower bound of p99")
-                        + " by policy"
-                        + (claims.stream().anyMatch(each -> each.overload() == Overload.YES)
-                                ? " (in an overload, it keeps growing)"
-                                : ""),
-                isWide ? Axis.logarithmic("p99 (ms, logarithmic)") : Axis.linear("p99 (ms)"),
-                conditions,
-                groups);
+    SimulationPlots plots() {
+        return new SimulationPlots(comparison, this);
     }
 
     String scenario() {
-        return scenario.text();
+        return comparison.scenarioText();
     }
 
     Map<String, @Nullable Object> json() {
 
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("requests", comparison.entries.size());
+        json.put("requests", comparison.replayed.size());
         json.put(
                 "workers",
                 scenario.servers().stream().mapToInt(Machine::slots).min().orElseThrow());
@@ -455,7 +420,25 @@ public final class SimulationReport {
         json.put("findings", headlines());
         json.put("basis", basis());
         json.put("fit", fit.json);
-        json.put("results", sheet().raw("set", row -> row.likely().set()).json());
+        json.put(
+                "results",
+                sheet().raw("set", this::set)
+                        .raw("originLoadOverTime", this::curve)
+                        .json());
         return json;
+    }
+
+    /** Returns the values that make the written scenario reproduce a row; null if it lacks the row's keys or warm caches. */
+    private @Nullable List<String> set(Prediction row) {
+        return comparison.caches != null || row.condition().equals(PolicyComparison.PLANNED)
+                ? null
+                : row.likely().set();
+    }
+
+    private List<Map<String, @Nullable Object>> curve(Prediction row) {
+        return new Sheet<>("origin-load", comparison.originLoad(row))
+                .raw("nanos", OriginRequests.Point::nanos)
+                .raw("originLoad", OriginRequests.Point::load)
+                .json();
     }
 }

@@ -39,6 +39,10 @@ import org.jspecify.annotations.Nullable;
 public final class TrafficReader {
     private static final Pattern URL = Pattern.compile("(?m)(?:^|[\\s,;\"])(?:/|https?://)");
     private static final List<String> URL_FIELDS = List.of("url", "path", "target", "host-url");
+
+    /** The names of the fields that have a URL or its path, including the usual columns of a custom log. */
+    private static final Pattern URL_COLUMN = Pattern.compile("url|path|target|host-url|(request_)?uri");
+
     private static final List<@Nullable String> READS = Arrays.asList("GET", "HEAD", "", null);
     private static final Pattern PRIVATE_FIELD = Pattern.compile(
             "(?i)\\barg|query|param|urlp|cook|auth|token|session|jwt|api.?key|user|secret|passw|(hdr\\(|http_)(?!host)");
@@ -46,11 +50,13 @@ public final class TrafficReader {
     /**
      * The keys of a file, with what was detected and with the reasons why the real servers may get other requests.
      *
+     * @param chosen the placement, with the addresses of host names if the log shows them
      * @param doubts the warnings with which no threshold can pass
      * @param confirmsPlacement whether the file shows that the requests went to the predicted servers
      * @param hasPrivateKeys whether a key can be a secret by itself, because it comes from a query, a cookie or a header
      */
     public record Traffic(
+            ChosenPlacement chosen,
             KeyCounts keys,
             List<String> notes,
             List<String> warnings,
@@ -114,6 +120,14 @@ public final class TrafficReader {
                 || format.hasPeriod()
                 || (!fields.isByPosition() && LogDetector.isTextOrJsonLog(input, options));
         KeyCounts keys = KeyCounts.read(isLog ? ofLog(input, options) : ofList(input));
+        BackendFilter.Resolved resolved = filter.resolve(chosen);
+        if (window != null) {
+            window.rename(resolved.names());
+        }
+        if (caches != null) {
+            caches.check(keys);
+            caches.servers.replaceAll(server -> resolved.names().getOrDefault(server, server));
+        }
         notes.add(0, keys.description());
         notes.addAll(filter.notes());
         if (selectsOtherKey && !filter.confirmsPlacement()) {
@@ -140,6 +154,7 @@ public final class TrafficReader {
         }
         warnings.addAll(filter.warnings(0));
         return new Traffic(
+                resolved.chosen(),
                 keys,
                 notes,
                 warnings,
@@ -147,7 +162,7 @@ public final class TrafficReader {
                         .toList(),
                 openedLog == null ? 0 : openedLog.malformedFraction(),
                 filter.confirmsPlacement(),
-                filter.served,
+                filter.logged.requests(),
                 PRIVATE_FIELD.matcher(hashed + " " + fields.key()).find());
     }
 
@@ -158,14 +173,29 @@ public final class TrafficReader {
 
     private KeyReader ofList(TextStream input) throws IOException {
         KeyReader keys = KeyReader.open(input, fields);
-        return evaluation(input)
-                .map(function -> keys.mapped(String.valueOf(hashed), key -> replayed(function.apply(key), 0, true)))
-                .orElseGet(() -> caches == null ? keys : keys.mapped("key", key -> replayed(key, 0, true)));
+        UnaryOperator<String> function = evaluation(input).orElse(null);
+        if (function == null) {
+            return caches == null ? keys : keys.mapped("key", key -> replayed(key, null, 0, true, ""));
+        }
+        boolean isUrl = tellsApart(function, "/a", "/b");
+        return keys.mapped(
+                String.valueOf(hashed), url -> replayed(function.apply(url), isUrl ? url : null, 0, true, ""));
     }
 
-    private String replayed(String key, long bytes, boolean isCacheable) {
+    private static boolean tellsApart(UnaryOperator<String> keyOf, String url, String other) {
+        return !keyOf.apply(url).equals(keyOf.apply(other));
+    }
+
+    /** Returns an expression's key for a URL, if all other fields are empty. */
+    private static UnaryOperator<String> onUrls(KeyExpression expression) {
+        return url -> expression.evaluate(field -> URL_COLUMN.matcher(field).matches()
+                ? url
+                : field.equals("args") ? url.replaceFirst("^[^?]*\\??", "") : "");
+    }
+
+    private String replayed(String key, @Nullable String url, long bytes, boolean isCacheable, String server) {
         if (caches != null && !key.isEmpty()) {
-            caches.add(key, bytes, isCacheable);
+            caches.add(key, url, bytes, isCacheable, server);
         }
         return key;
     }
@@ -178,7 +208,9 @@ public final class TrafficReader {
         KeyExpression expression = new KeyExpression(hashed);
         boolean hasUrls = URL.matcher(input.head()).find()
                 && (fields.key() == null || fields.key().matches("(?i).*ur[il].*"));
-        if (hasUrls && expression.needsOnlyUrl() && (input.head().contains("?") || hashed.contains("uri"))) {
+        if (hasUrls
+                && expression.needsOnlyUrl()
+                && (input.head().contains("?") || tellsApart(expression::evaluateOn, "/a", "/b"))) {
             notes.add("the key is " + hashed + ", computed from each URL");
             return Optional.of(expression::evaluateOn);
         }
@@ -223,10 +255,13 @@ public final class TrafficReader {
             }
         }
         UnaryOperator<String> ofColumn = name.equals("key") ? evaluation(input).orElse(key -> key) : key -> key;
+        boolean columnLacksQuery = tellsApart(ofColumn, "/a", "/b") && !tellsApart(ofColumn, "/a?b", "/a?c");
         KeyExpression replaced = hashed == null || name.equals("key") || name.equalsIgnoreCase(hashed)
                 ? null
                 : new KeyExpression(hashed);
-        boolean isUrl = URL_FIELDS.contains(name) || name.contains("uri");
+        boolean isUrl = tellsApart(onUrls(expression), "/a", "/b");
+        // A cache stores a response for each query, even if the balancer hashes only the path.
+        boolean lacksQuery = isUrl && fields.key() == null && !tellsApart(onUrls(expression), "/a?b", "/a?c");
         if (caches != null && !isUrl && fields.key() == null && !name.equals("key")) {
             throw new IllegalArgumentException("the key is " + name
                     + ", but caches usually store URLs. To compare round robin with hashing the URL, list the servers as in"
@@ -234,7 +269,8 @@ public final class TrafficReader {
                     + "'");
         }
         return KeyReader.of(log, fields, name, request -> {
-            String key = ofColumn.apply(expression.evaluate(logged));
+            String value = expression.evaluate(logged);
+            String key = ofColumn.apply(value);
             if (!filter.accepts(request, key, log)) {
                 return null;
             }
@@ -243,18 +279,21 @@ public final class TrafficReader {
             }
             selectsOtherKey |=
                     replaced != null && !Arrays.equals(hashedPart(replaced.evaluate(logged)), hashedPart(key));
+            String server = window == null ? "" : filter.serverOf.of(request.server());
             if (window != null) {
                 boolean isSentOnce = group.rules().sendsOnce(String.valueOf(log.field("method")));
-                window.add(request, key, filter.serverOf.of(request.server()), isSentOnce, log);
+                window.add(request, key, server, isSentOnce, log, caches);
                 if (key.isEmpty()) {
                     keyless++;
                     return null;
                 }
             }
-            return replayed(
-                    key,
-                    log.bytes(),
-                    caches == null || !isUrl || (READS.contains(log.field("method")) && isStored(request)));
+            if (caches == null) {
+                return key;
+            }
+            String url = lacksQuery ? String.valueOf(logged.apply("url")) : columnLacksQuery ? value : null;
+            boolean isCacheable = !isUrl || (READS.contains(log.field("method")) && isStored(request));
+            return replayed(key, url, log.bytes(), isCacheable, server);
         });
     }
 
@@ -280,8 +319,7 @@ public final class TrafficReader {
     }
 
     private static long hash(Placement placement, KeyExpression key, String url) {
-        return placement.hash(
-                key.evaluate(field -> URL_FIELDS.contains(field) ? url : "").getBytes(StandardCharsets.ISO_8859_1));
+        return placement.hash(onUrls(key).apply(url).getBytes(StandardCharsets.ISO_8859_1));
     }
 
     private byte[] hashedPart(String key) {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -266,9 +267,13 @@ public final class NodeGroup {
                 : unhashed == null ? null : title() + " has " + unhashed;
     }
 
-    /** Returns the {@link #caveats} and the settings that have no effect. */
-    public List<String> warnings() {
-        return Stream.concat(caveats.stream().map(Caveat::text), ineffective.stream())
+    /** Returns the {@link #caveats} and the settings that have no effect. A simulation needs no warning about what it models. */
+    public List<String> warnings(boolean simulates) {
+        return Stream.concat(
+                        caveats.stream()
+                                .filter(caveat -> !simulates || !caveat.isSimulated())
+                                .map(Caveat::text),
+                        ineffective.stream())
                 .toList();
     }
 
@@ -322,39 +327,31 @@ public final class NodeGroup {
         return names;
     }
 
-    /** Adds a logged address to the {@link #loggedNames} if only one server in the file has its port, and that server has no address yet. */
-    public void matchByPort(String address, Map<String, String> names) {
+    /** Returns the server with the port of a logged address, if it is the only server in the file with that port, and has a host name. */
+    public Optional<String> hostNameAt(String address) {
         String port = ":" + address.substring(address.lastIndexOf(':') + 1);
+        Map<String, String> names = loggedNames();
         List<String> found = Stream.concat(names.keySet().stream(), foreign.stream())
                 .filter(name -> name.endsWith(port))
                 .toList();
-        if (found.size() == 1 && address.matches(ADDRESS) && !found.get(0).matches(ADDRESS)) {
-            names.computeIfAbsent(address, unused -> names.get(found.get(0)));
-        }
+        return found.size() == 1 && address.matches(ADDRESS) && !isAddress(found.getFirst())
+                ? Optional.ofNullable(names.get(found.getFirst()))
+                : Optional.empty();
     }
 
-    /**
-     * Returns the servers at the addresses in a log, if the file has only the host names of equal servers, and no other group.
-     * Otherwise, the list is empty. nginx makes a server of each address of a name.
-     */
-    public List<ProxyRules.Backend> backendsAt(List<String> logged) {
+    /** Returns whether the file has only the host names of equal servers, and no other group. Then every logged address is one of its servers. */
+    public boolean hasOnlyEqualHostNames() {
         boolean areAlike = rules.backends.stream()
                         .map(each -> List.of(each.server().weight(), each.flags()))
                         .distinct()
                         .count()
                 == 1;
-        if (!areAlike
-                || !foreign.isEmpty()
-                || loggedNames().keySet().stream().anyMatch(name -> name.matches(ADDRESS))) {
-            return List.of();
-        }
-        ProxyRules.Backend like = rules.backends.get(0);
-        return logged.stream().noneMatch(name -> name.matches(ADDRESS))
-                ? List.of()
-                : logged.stream()
-                        .map(name -> new ProxyRules.Backend(
-                                new Server(name, like.server().weight(), true), like.flags()))
-                        .toList();
+        return areAlike && foreign.isEmpty() && loggedNames().keySet().stream().noneMatch(NodeGroup::isAddress);
+    }
+
+    /** Returns whether a server is given as an IP address, with or without a port. */
+    public static boolean isAddress(String server) {
+        return server.matches(ADDRESS + "|[\\d.]+");
     }
 
     /** Returns whether only other groups of the file have a server. */

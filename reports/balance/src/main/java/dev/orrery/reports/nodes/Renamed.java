@@ -10,13 +10,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A placement whose nodes are shown under other names. It places keys exactly as the original does. */
-final class Renamed implements Placement, HashSpace.Source {
+public final class Renamed implements Placement, HashSpace.Source {
     private final Placement original;
     private final Members members;
     private final int[] newIndex;
 
     /** Takes a distinct new name for each node. */
-    Renamed(Placement original, Map<String, String> names) {
+    public Renamed(Placement original, Map<String, String> names) {
         this.original = original;
         Members old = original.members();
         members = Members.of(

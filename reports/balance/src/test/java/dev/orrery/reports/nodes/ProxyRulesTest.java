@@ -23,7 +23,7 @@ final class ProxyRulesTest {
             """)
     void nginxRewriteIsAWarningOnlyIfItChangesTheKey(String key, String directive, int warnings) {
         String text = "upstream u { hash %s consistent; server a; } server { location / { proxy_pass http://u; } %s }";
-        assertEquals(warnings, read(text.formatted(key, directive)).warnings().size());
+        assertEquals(warnings, read(text.formatted(key, directive)).warnings(false).size());
     }
 
     @ParameterizedTest
@@ -43,7 +43,7 @@ final class ProxyRulesTest {
         assertEquals(
                 warnings,
                 read("backend u~balance " + key + "~server a x:80~" + rules)
-                        .warnings()
+                        .warnings(false)
                         .size());
     }
 

@@ -67,14 +67,14 @@ public record BalanceRequest(
     public BalanceRequest {
         checkSize(chosen.placement());
         checkSize(chosen.then());
-        if (caches != null && (replication.count() > 1 || simulated != null)) {
-            throw new IllegalArgumentException("--cache-size does not work with --replicas or --simulate");
+        if (caches != null && replication.count() > 1) {
+            throw new IllegalArgumentException("--cache-size does not work with --replicas");
         }
 
         if (chosen.then() != null && !chosen.hashesThroughout() && caches == null && simulated == null) {
             throw new IllegalArgumentException(
                     "a policy that does not hash gives a key no server, so no keys move. To see how the change affects"
-                            + " the hit rate, add --cache-size. To see the load, give each file with --nodes");
+                            + " the hit rate, add --cache-size. To see the load and the latency, add --simulate");
         }
     }
 
@@ -138,7 +138,7 @@ public record BalanceRequest(
         try {
             byte[] bytes = text.toString().getBytes(StandardCharsets.US_ASCII);
             KeyCounts keys = KeyCounts.read(KeyReader.wholeLines(new ByteArrayInputStream(bytes), ""));
-            return new TrafficReader.Traffic(keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false);
+            return new TrafficReader.Traffic(chosen, keys, List.of(), List.of(), List.of(), 0, false, Map.of(), false);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -163,7 +163,8 @@ public record BalanceRequest(
                     + " are unreadable; run without --threshold to see the first such line, and check --log-format");
         }
 
-        ObservedLoad observed = ObservedLoad.of(chosen, traffic.served());
+        ChosenPlacement resolved = traffic.chosen();
+        ObservedLoad observed = ObservedLoad.of(resolved, traffic.served());
         List<String> warnings = new ArrayList<>(chosen.warnings());
 
         if (chosen.assumed() && observed == null && simulated == null && caches == null) {
@@ -174,13 +175,14 @@ public record BalanceRequest(
         }
         Progress progress = keys.size() < MIN_KEYS_FOR_PROGRESS ? Progress.NONE : activities.apply("placing keys");
         BalanceAnalysis analysis = new BalanceAnalysis(
-                chosen, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
+                resolved, keys, name.isEmpty(), traffic.hasPrivateKeys(), replication, ranks, progress);
         BalanceReport.Origin origin = origin(name, command, traffic, warnings, observed);
-        if (caches != null && !origin.uncertainties().isEmpty()) {
-            throw new IllegalArgumentException(
-                    "the hit rate is unknown: " + origin.uncertainties().get(0).text());
-        } else if (simulated == null) {
-            HitRates hitRates = caches == null ? null : new HitRates(analysis, caches);
+        HitRates hitRates = caches == null || !origin.uncertainties().isEmpty() ? null : new HitRates(analysis, caches);
+        if (simulated == null) {
+            if (caches != null && hitRates == null) {
+                throw new IllegalArgumentException("the hit rate is unknown: "
+                        + origin.uncertainties().getFirst().text());
+            }
             return new BalanceReport(analysis, limits, origin, null, observed, hitRates);
         }
         // The logged load shows where the requests went, but not where a setting such as a cookie would send them after
@@ -192,8 +194,9 @@ public record BalanceRequest(
                 .distinct()
                 .toList();
         SimulationReport simulation = new SimulationReport(
-                new PolicyComparison(chosen, simulated, activities.apply("simulating")), uncertainties);
-        return new BalanceReport(analysis, limits, origin.warning(simulation.warnings()), simulation, observed, null);
+                new PolicyComparison(resolved, keys, simulated, caches, activities.apply("simulating")), uncertainties);
+        return new BalanceReport(
+                analysis, limits, origin.warning(simulation.warnings()), simulation, observed, hitRates);
     }
 
     private BalanceReport.Origin origin(

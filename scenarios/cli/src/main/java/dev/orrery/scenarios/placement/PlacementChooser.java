@@ -7,6 +7,7 @@ import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.reports.balance.ChosenPlacement;
+import dev.orrery.reports.balance.PoolConfig;
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.Caveat;
@@ -51,6 +52,7 @@ public final class PlacementChooser {
     private @Nullable String keyField;
     private boolean assumed;
     private boolean thenHashes = true;
+    private @Nullable PoolConfig planned;
 
     /** The placement of one group of nodes. It has settings if the algorithm is a configurable load balancer. */
     private record Choice(
@@ -58,7 +60,13 @@ public final class PlacementChooser {
             String description,
             Placement placement,
             @Nullable BalancerSettings settings,
-            @Nullable String keyField) {}
+            @Nullable String keyField) {
+        UnaryOperator<byte[]> hashedPart() {
+            return algorithm == Algorithm.REDIS
+                    ? RedisSlots::hashed
+                    : settings == null ? UnaryOperator.identity() : settings::hashedPart;
+        }
+    }
 
     /** Creates a chooser from the values of the options. An option that was omitted is null. */
     public PlacementChooser(
@@ -140,6 +148,7 @@ public final class PlacementChooser {
             report(origin, group, first, false);
             thenCaveats = caveats;
             thenHashes = !assumed;
+            planned = simulates ? simulated(first, firstGroup).with(group.members()) : null;
             if (algorithm == Algorithm.KAFKA
                     && group.members().size() < firstGroup.members().size()) {
                 warnings.add(origin + ": Kafka cannot remove partitions, so this change needs a new topic");
@@ -150,6 +159,7 @@ public final class PlacementChooser {
         thenCaveats = caveats(origin, group, next);
         report(origin, group, next, !next.description().equals(first.description()));
         thenHashes = requested != null || group.otherBalancing() == null;
+        planned = simulates ? simulated(next, group) : null;
         if (!thenHashes && !assumed && !isReport) {
             ambiguities.add(
                     origin + ": " + group.title() + " no longer hashes, so keys do not stay on one server. To see"
@@ -195,11 +205,10 @@ public final class PlacementChooser {
     }
 
     private ChosenPlacement result(Choice first, NodeGroup group, @Nullable Placement then) {
-        BalancerSettings settings = first.settings();
         return new ChosenPlacement(
                 first.algorithm(),
                 first.description(),
-                settings,
+                first.settings(),
                 first.placement(),
                 then,
                 thenHashes,
@@ -210,23 +219,29 @@ public final class PlacementChooser {
                 caveats,
                 thenCaveats,
                 keyField,
-                first.algorithm() == Algorithm.REDIS
-                        ? RedisSlots::hashed
-                        : settings == null ? UnaryOperator.identity() : settings::hashedPart,
+                first.hashedPart(),
                 assumed,
                 group,
-                assumed || (requested == null && method == null && hash == null),
-                simulates ? simulated(first) : null);
+                isConfigured(group),
+                simulates ? simulated(first, group) : null,
+                planned);
     }
 
-    private PlacementSettings simulated(Choice choice) {
+    /** Returns whether no option changes how a group's configuration chooses a server. */
+    private boolean isConfigured(NodeGroup group) {
+        return requested == null && (group.otherBalancing() != null || (method == null && hash == null));
+    }
+
+    private PoolConfig simulated(Choice choice, NodeGroup group) {
         if (List.<NamedAlgorithm>of(Algorithm.REDIS, Algorithm.KAFKA, Algorithm.TWEMPROXY)
                 .contains(choice.algorithm())) {
             throw new IllegalArgumentException(
                     "--simulate compares policies that can send a request to any server, which " + choice.algorithm()
                             + " cannot do: omit --simulate");
         }
-        return choice.settings() != null ? choice.settings().simulated(size) : settings(choice.algorithm());
+        PlacementSettings hashing =
+                choice.settings() != null ? choice.settings().simulated(size) : settings(choice.algorithm());
+        return new PoolConfig(PoolConfig.serversOf(group), group, hashing, choice.hashedPart(), isConfigured(group));
     }
 
     /** Returns the options for an algorithm that is not a configurable load balancer. */
@@ -356,7 +371,7 @@ public final class PlacementChooser {
         }
         group.ambiguities().forEach(ambiguity -> ambiguities.add(prefix + ambiguity));
         if (own) {
-            group.warnings().forEach(warning -> warnings.add(prefix + warning));
+            group.warnings(simulates).forEach(warning -> warnings.add(prefix + warning));
         }
         if (reportsOwnPolicy(group)) {
             return;

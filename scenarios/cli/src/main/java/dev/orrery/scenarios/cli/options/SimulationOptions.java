@@ -1,6 +1,5 @@
 package dev.orrery.scenarios.cli.options;
 
-import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.ReplayWindow;
 import dev.orrery.reports.balance.SimulationInput;
@@ -18,7 +17,8 @@ public final class SimulationOptions {
             names = "--simulate",
             description =
                     "Replay the log through your policy and its alternatives, also with a slow server, a dead server"
-                            + " and an extra server. Reports latency and errors, and writes the scenario.")
+                            + " and an extra server, and through the configuration of --then. Reports latency and errors, and with"
+                            + " --cache-size also the hit rate and the origin load. Writes the scenario.")
     private boolean enabled;
 
     @Option(
@@ -46,8 +46,7 @@ public final class SimulationOptions {
      * @throws IllegalArgumentException if an option is invalid
      */
     public @Nullable SimulationInput input(ChosenPlacement chosen) {
-        PlacementSettings placement = chosen.simulated();
-        if (placement == null) {
+        if (!enabled) {
             if (workers != null || serviceTime != null) {
                 throw new IllegalArgumentException("--workers and --service-time work only with --simulate");
             }
@@ -61,6 +60,6 @@ public final class SimulationOptions {
         if (nanos != null && (nanos < MIN_SERVICE_NANOS || nanos > MAX_SERVICE_NANOS)) {
             throw new IllegalArgumentException("--service-time must be from 1us to 1m, not " + serviceTime);
         }
-        return new SimulationInput(new ReplayWindow(chosen.placement().members().size()), placement, workers, nanos);
+        return new SimulationInput(new ReplayWindow(chosen.placement().members().size()), workers, nanos);
     }
 }
