@@ -15,6 +15,9 @@ public final class ServerLog {
     /** The widest bin of the service times' logarithms. */
     private static final double MAX_BIN = 0.2;
 
+    /** The number of steps in which a bin slides over the values. */
+    private static final int STEPS = 8;
+
     /** The narrowest bin in nanoseconds, because most logs have no more digits. */
     private static final double MILLISECOND = 1e6;
 
@@ -169,21 +172,27 @@ public final class ServerLog {
         return size() == 0 ? 0 : sum + concentration(logarithms);
     }
 
-    /** Returns the log-likelihood of values under their own histogram, apart from a constant. */
+    /**
+     * Returns the log-likelihood of values under their own smoothed histogram, apart from a constant. In a plain histogram, many equal
+     * values, such as cache hits, would gain or lose by their position within a bin.
+     */
     private static double concentration(double[] values) {
         Arrays.sort(values);
         double median = values[values.length / 2];
         double quartiles = values[3 * values.length / 4] - values[values.length / 4];
-        double width = Math.max(StrictMath.exp(-median), Math.min(MAX_BIN, quartiles / 2));
-        Map<Double, Double> histogram = new LinkedHashMap<>();
+        double step = Math.max(StrictMath.exp(-median), Math.min(MAX_BIN, quartiles / 2)) / STEPS;
+        Map<Long, Double> counts = new LinkedHashMap<>();
         for (double value : values) {
-            double position = (value - median) / width;
-            double bin = Math.floor(position);
-            histogram.merge(bin, bin + 1 - position, Double::sum);
-            histogram.merge(bin + 1, position - bin, Double::sum);
+            counts.merge(Math.round((value - median) / step), 1.0, Double::sum);
         }
-        return histogram.values().stream()
-                .mapToDouble(count -> count > 0 ? count * StrictMath.log(count / width) : 0)
-                .sum();
+        double sum = 0;
+        for (Map.Entry<Long, Double> count : counts.entrySet()) {
+            double near = 0;
+            for (int offset = 1 - STEPS; offset < STEPS; offset++) {
+                near += (STEPS - Math.abs(offset)) * counts.getOrDefault(count.getKey() + offset, 0.0);
+            }
+            sum += count.getValue() * StrictMath.log(near / step);
+        }
+        return sum;
     }
 }
