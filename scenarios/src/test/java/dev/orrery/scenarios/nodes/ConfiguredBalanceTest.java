@@ -50,7 +50,7 @@ final class ConfiguredBalanceTest {
             a:1 weight=3; server b:2                      | 10.0.0.2:2 | a:1        | 0
             a:1; server b:2; least_conn                   | [::1]:2    | a:1        | 1
             a:1; server b:1                               | 10.0.0.2:1 | 10.0.0.1:1 | 3
-            a:1                                           | 10.0.0.2:1 | 10.0.0.2:1 | 3
+            a:1                                           | 10.0.0.2:1 | 10.0.0.1:1 | 3
             10.0.0.9:1 weight=3; server b:2               | 10.0.0.2:2 | 10.0.0.1:1 | 3
             a:1; server b:2; } upstream v { server c:1    | 10.0.0.2:2 | 10.0.0.1:1 | 3
             """)

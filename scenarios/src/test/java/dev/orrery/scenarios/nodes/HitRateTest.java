@@ -60,7 +60,7 @@ final class HitRateTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"7", "3000B"})
+    @ValueSource(strings = {"7", "64KiB"})
     void weightedRoundRobinHasTheHitsOfPlainLruCaches(String size) throws IOException {
         boolean isBytes = size.endsWith("B");
         Random random = new Random(SEED);
@@ -69,14 +69,14 @@ final class HitRateTest {
         int hits = 0;
         for (int request = 0; request < 2000; request++) {
             int key = random.nextInt(1 + random.nextInt(40));
-            int bytes = key == 5 ? 9000 : 100 + 20 * key;
-            log.add(access("GET", "/" + key, bytes));
+            int blocks = key == 5 ? 17 : 1 + key % 4;
+            log.add(access("GET", "/" + key, 4096 * blocks - 2000));
             Map<Integer, Integer> cache = caches.get(request % 3 == 1 ? 1 : 0);
             hits += cache.remove(key) != null && request >= 1000 ? 1 : 0;
-            if (!isBytes || bytes <= 3000) {
-                cache.put(key, isBytes ? bytes : 1);
+            if (!isBytes || blocks <= 16) {
+                cache.put(key, isBytes ? blocks : 1);
             }
-            while (cache.values().stream().mapToInt(each -> each).sum() > (isBytes ? 3000 : 7)) {
+            while (cache.values().stream().mapToInt(each -> each).sum() > (isBytes ? 16 : 7)) {
                 cache.remove(cache.keySet().iterator().next());
             }
         }
@@ -88,13 +88,43 @@ final class HitRateTest {
     }
 
     @Test
-    void failureFirstCostsTheHitsOfItsNode() throws IOException {
-        JsonNode report = run(HASHED, LOOP).json("--cache-size=70");
-        double lost = Math.max(
-                report.at("/nodes/0/share").asDouble(),
-                report.at("/nodes/1/share").asDouble());
+    void failureFirstCostsAMissForEachKeyOfItsNode() throws IOException {
+        JsonNode report = run(HASHED, LOOP).json("--cache-size=101");
+        int lost = Math.max(
+                report.at("/nodes/0/keys").asInt(), report.at("/nodes/1/keys").asInt());
 
-        assertEquals(1 - lost, report.at("/hitRateChanges/2/hitRateAtFirst").asDouble(), 1e-5);
+        assertEquals(
+                1 - lost / 1000.0, report.at("/hitRateChanges/2/hitRateAtFirst").asDouble(), 1e-5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"$uri", "$host$uri", "$host$request_uri", "$uri$arg_other"})
+    void eachQueryHasItsOwnEntryWhateverIsHashed(String key) throws IOException {
+        String configuration = "log_format f '$host $request_method $request_uri $status $msec'; upstream u { hash "
+                + key + " consistent; server a:1; server b:1; }";
+        List<String> log =
+                lines(400, i -> "shop.example GET /thumbnail?id=" + i % 100 + " 200 " + (1_772_618_400 + i) + ".000");
+
+        assertEquals(
+                0,
+                run(configuration, log)
+                        .json("--cache-size=20")
+                        .at("/hitRates/0/hitRate")
+                        .asDouble());
+    }
+
+    /** 8 KiB hold two small responses, but not two responses whose headers reach into a second block. */
+    @ParameterizedTest
+    @CsvSource({"2, 300, 1", "3, 300, 0", "2, 4000, 0"})
+    void entryTakesWholeBlocks(int keys, int bytes, double hitRate) throws IOException {
+        List<String> log = lines(60, i -> access("GET", "/" + i % keys, bytes));
+
+        assertEquals(
+                hitRate,
+                run("a", log)
+                        .json("--cache-size=8KiB")
+                        .at("/hitRates/0/hitRate")
+                        .asDouble());
     }
 
     @Test
@@ -155,11 +185,14 @@ final class HitRateTest {
 
     @Test
     void smallResponseDoesNotShrinkAnEntry() throws IOException {
-        List<String> log = lines(40, i -> access("GET", "/" + i % 2, i < 2 ? 600 : 0));
+        List<String> log = lines(40, i -> access("GET", "/" + i % 2, i < 2 ? 6000 : 0));
 
         assertEquals(
                 0,
-                run("a", log).json("--cache-size=1kB").at("/hitRates/0/hitRate").asDouble());
+                run("a", log)
+                        .json("--cache-size=12KiB")
+                        .at("/hitRates/0/hitRate")
+                        .asDouble());
     }
 
     @ParameterizedTest
@@ -185,7 +218,7 @@ final class HitRateTest {
             a,b                                               | --cache-size=0                  | --cache-size
             a,b                                               | --cache-size=1.5GB              | --cache-size
             a,b                                               | --cache-size=9 --replicas=2     | --replicas
-            a,b                                               | --cache-size=9 --simulate       | --simulate
+            a,b                                               | --cache-size=1kB                | 4KiB
             a,b                                               | --threshold=hit-rate=9%         | --cache-size
             upstream u { server a; server b; }                | --quiet                         | --cache-size
             upstream u { server a; server b; }                | --then=a,b,c                    | --cache-size

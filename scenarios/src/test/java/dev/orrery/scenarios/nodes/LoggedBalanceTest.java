@@ -54,6 +54,39 @@ final class LoggedBalanceTest {
                 Files.readString(directory.resolve("report/report.html")).matches("(?s).*(to|for) a2:80\\.<.*"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "server web1:80; server web2:80; server web3:80;, 0",
+        "server web:80;, 0",
+        "server a:80; server b:80; server c:80; server d:80;, 3"
+    })
+    void addressesStandForHostNamesUnlessOneMayBeIdle(String servers, int exitCode) throws IOException {
+        List<String> log = lines(12, i -> access(0).replace("a0:80", "10.0.0." + i % 3 + ":80"));
+
+        assertEquals(
+                exitCode,
+                new BalanceRun(directory, "upstream u { " + servers + " }", log)
+                        .outcome("--threshold=1.2")
+                        .exitCode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 3"})
+    void keysShowWhichAddressAHashedNameHas(boolean followsRing, int exitCode) throws IOException {
+        ReferenceCaches.Pool named = new ReferenceCaches.Pool(true, List.of("web1:80", "web2:80", "web3:80"));
+        List<String> log = new ReferenceCaches(1, 30, 200)
+                .log(new ReferenceCaches.Pool(followsRing, named.servers())).stream()
+                        .map(line -> line.replace("web", "10.0.0."))
+                        .toList();
+
+        assertEquals(
+                exitCode,
+                new BalanceRun(directory, named.configuration(), log)
+                        .outcome("--log-format=url=url", "--threshold=3")
+                        .exitCode(),
+                "seed 1");
+    }
+
     @Test
     void fitCountsAServerWithTheDefaultPort() throws IOException {
         BalanceRun run = new BalanceRun(directory, POOL, lines(12, i -> access(i % 3)));

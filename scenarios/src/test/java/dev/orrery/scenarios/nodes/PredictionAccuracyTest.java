@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.nodes;
 
+import static dev.orrery.scenarios.nodes.SimulatedCachesTest.row;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -138,16 +139,6 @@ final class PredictionAccuracyTest {
         return isNear(row, percentile, nanos)
                 || (row.get("p" + percentile + "LowNanos").asLong() <= nanos
                         && nanos <= row.get("p" + percentile + "HighNanos").asLong());
-    }
-
-    private static JsonNode row(JsonNode simulation, String condition, String policy) {
-        return simulation
-                .get("results")
-                .valueStream()
-                .filter(row -> row.get("condition").asString().equals(condition)
-                        && row.get("policy").asString().equals(policy))
-                .findFirst()
-                .orElseThrow();
     }
 
     private JsonNode measured(String pool, String option) throws IOException {

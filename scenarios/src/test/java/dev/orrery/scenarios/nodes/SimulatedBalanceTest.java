@@ -117,6 +117,42 @@ final class SimulatedBalanceTest {
     }
 
     @Test
+    void plannedNameKeepsTheSpeedOfItsAddress() throws IOException {
+        List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,url,server"));
+        log.addAll(lines(40, i -> 1000 * i + "," + (i % 2 == 0 ? 100 : 400) + ",/,10.0.0." + i % 2 + ":1"));
+
+        assertEquals(
+                250 * MS,
+                own(simulate(PAIR, log, "--then=a:1,b:1"), "planned change")
+                        .get("meanNanos")
+                        .asLong());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a:1, 5100", "'a:1,b:1,c:1', 100"})
+    void plannedServersAreSimulated(String servers, long millis) throws IOException {
+        // One server gets 100 ms of work every 50 ms, so its 100th request waits for 4.95 s.
+        assertEquals(
+                millis * MS,
+                own(simulate(PAIR, log(102, 50), "--workers=1", "--then=" + servers), "planned change")
+                        .get("p99Nanos")
+                        .asLong());
+    }
+
+    /** In these pools, a quarter of the requests take a millisecond, and nothing is shared. */
+    @ParameterizedTest
+    @ValueSource(longs = {30, 47})
+    void manyEqualDurationsAreNoBottleneck(long seed) throws IOException {
+        GeneratedPool pool = GeneratedPool.healthy(seed);
+
+        assertEquals(
+                0,
+                simulate(pool.configuration(), pool.log())
+                        .at("/simulation/brokenAssumptions")
+                        .size());
+    }
+
+    @Test
     void cacheWithHalfHitsFits() throws IOException {
         // The median is a miss in the first half, and a hit in the second.
         List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,url"));
@@ -285,7 +321,7 @@ final class SimulatedBalanceTest {
     @CsvSource(delimiter = '|', textBlock = """
             upstream u { server a; server b; } server { location / { limit_req zone=z; proxy_pass http://u; } } | --quiet    | true
             upstream u { server a; server b; } server { location / { proxy_pass http://u; } }                   | --quiet    | false
-            upstream u { server a; server b; }                                                                  | --then=a,b | true
+            upstream u { server a; server b; }                                                                  | --then=a,b | false
             backend u~server a x:1 maxqueue 5~server b x:2                                                      | --quiet    | true
             upstream u { server a; server b; } server { location / { include a.conf; proxy_pass http://u; } }   | --quiet    | true
             http { include a.conf; upstream u { server a; server b; } server { location / { proxy_pass http://u; } } } | --quiet | true

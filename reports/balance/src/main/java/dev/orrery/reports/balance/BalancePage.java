@@ -4,6 +4,7 @@ import static dev.orrery.reports.text.Format.percent;
 import static dev.orrery.reports.text.Format.times;
 
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
+import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.page.PageFrame;
 import dev.orrery.reports.plot.Plot;
 import dev.orrery.reports.text.Format;
@@ -109,7 +110,7 @@ final class BalancePage {
         page.lead("what-if", "What if");
         page.table(simulation.whatIfTable());
         simulation.plots().originLoad().ifPresent(page::chart);
-        page.section("simulation", "Each policy under each condition");
+        page.lead("simulation", "Each policy under each condition");
         if (simulation.claims().size() > 1) {
             page.chart(simulation.plots().latency());
         }
@@ -134,6 +135,12 @@ final class BalancePage {
         }
 
         findings.otherImbalances().forEach(page::paragraph);
+        if (report.simulation() != null) {
+            report.origin().caveats().stream()
+                    .filter(Caveat::isSimulated)
+                    .forEach(caveat -> page.note(caveat.text() + "."));
+            return;
+        }
         findings.method().ifPresent(method -> page.note("Computed with " + method + "."));
         analysis.loads.forEach((name, load) -> page.tile(
                 name + ", max/mean",

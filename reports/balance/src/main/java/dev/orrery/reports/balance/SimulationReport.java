@@ -197,8 +197,11 @@ public final class SimulationReport {
         numbers.put(
                 "capacity / traffic",
                 hasHeadroom() ? growth(headroom.withAll()) : comparison.rejected() > 0 ? "no headroom" : "unknown");
+        if (comparison.caches != null) {
+            numbers.put("hit rate", baseline.hits().text());
+        }
         claims().stream()
-                .filter(result -> hasModel())
+                .filter(result -> hasModel() && isOwn(result))
                 .forEach(result -> numbers.putIfAbsent("p99, " + result.condition(), result.text(Run::p99)));
         return numbers;
     }
@@ -381,7 +384,9 @@ public final class SimulationReport {
                 .raw("overload", row -> row.overload().name().toLowerCase(Locale.ROOT))
                 .raw("workersNeeded", SimulationReport::workersNeeded)
                 .raw("withheld", this::isWithheld)
-                .raw("meanNanos", row -> row.likely().mean());
+                .raw("meanNanos", row -> row.likely().mean())
+                .raw("meanLowNanos", row -> row.range(Run::mean).getMin())
+                .raw("meanHighNanos", row -> row.range(Run::mean).getMax());
         return withResults(sheet);
     }
 

@@ -46,6 +46,20 @@ final class ArrivalsTest {
         return reading.problems().stream().map(Problem::code).toList();
     }
 
+    /** The entry of size 2 evicts the first entry, and an entry of size 0 is never stored. */
+    @ParameterizedTest
+    @CsvSource({"7|1, 7|1, 1", "7|1, 8|2, 0", "7|0, 7|0, 0"})
+    void arrivalCanDescribeItsCacheEntry(String entry, String between, long hits) {
+        FinishedRun run = run("""
+        system: {name: load-balancer, nodes: 1, options: {cache-size: 2}}
+        duration: 5s
+        warm-up: 2500ms
+        workload: {name: requests, arrivals: ['1s 2ms|90ms|%s /a', '2s 2ms|90ms|%s /b', '3s 2ms|90ms|%1$s /c']}
+        """.formatted(entry, between));
+
+        assertEquals(hits, run.backendsSince(2_500_000_000L).getFirst().hits());
+    }
+
     @ParameterizedTest
     @CsvSource({"idle-client, false", "own-client, true"})
     void onlyAnArrivalWithItsOwnClientWaitsWhileOthersAreIdle(String dispatch, boolean waits) {
