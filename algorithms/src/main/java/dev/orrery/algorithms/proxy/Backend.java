@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.proxy;
 
+import dev.orrery.algorithms.proxy.ProxyMessage.Connect;
 import dev.orrery.algorithms.proxy.ProxyMessage.Forward;
 import dev.orrery.algorithms.proxy.ProxyMessage.Lookup;
 import dev.orrery.algorithms.proxy.ProxyMessage.Probe;
@@ -56,6 +57,7 @@ final class Backend implements Server, CpuDemand {
     @Override
     public void start() {
         host.role("backend");
+        traffic.started(host.self());
         resetConnections(host);
     }
 
@@ -110,7 +112,9 @@ final class Backend implements Server, CpuDemand {
 
     @Override
     public void receive(NodeId from, Message message, Reply reply) {
-        if (!(message instanceof Forward forward)) {
+        if (message instanceof Connect) {
+            reply.with(message);
+        } else if (!(message instanceof Forward forward)) {
             reply.with(traffic.failsRequest(host) ? error() : new Probe());
         } else if (started.containsKey(forward.attempt())) {
             respond(forward, started.remove(forward.attempt()), reply);
@@ -122,6 +126,8 @@ final class Backend implements Server, CpuDemand {
             // Without a CPU model, work still takes time, but nothing waits for it.
             Lookup lookup = cache.lookUp(forward.request());
             host.after("work", workNanos(forward, lookup, 0), () -> respond(forward, lookup, reply));
+        } else {
+            reply.with(new Reset(forward.attempt() + 1));
         }
     }
 

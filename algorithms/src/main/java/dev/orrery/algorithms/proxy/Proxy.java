@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.proxy;
 
+import dev.orrery.algorithms.proxy.ProxyMessage.Connect;
 import dev.orrery.algorithms.proxy.ProxyMessage.Forward;
 import dev.orrery.algorithms.proxy.ProxyMessage.Get;
 import dev.orrery.algorithms.proxy.ProxyMessage.Reset;
@@ -237,7 +238,7 @@ final class Proxy implements Server {
         Attempt(Exchange exchange, Upstream server) {
             this.exchange = exchange;
             this.server = server;
-            this.entry = traffic.begin(host.self(), server.config.node());
+            this.entry = traffic.begin(server.config.node());
         }
 
         void send() {
@@ -247,16 +248,32 @@ final class Proxy implements Server {
             }
             exchange.tried().add(server);
             open.add(this);
-            host.request(
-                    node,
-                    new Forward(entry.index, exchange.request()),
-                    entry.isConnected ? options.get(ProxyOptions.TIMEOUT) : connectTimeout,
-                    this);
+            if (traffic.canConnect(host.self(), node)) {
+                connected();
+            } else if (traffic.isPartitioned(host.self(), node)) {
+                host.request(node, new Connect(), connectTimeout, this);
+            } else {
+                forward(connectTimeout);
+            }
+        }
+
+        private void connected() {
+            entry.connect(server.config.node());
+            forward(options.get(ProxyOptions.TIMEOUT));
+        }
+
+        private void forward(long timeoutNanos) {
+            host.request(server.config.node(), new Forward(entry.index, exchange.request()), timeoutNanos, this);
         }
 
         @Override
         public void answered(Message answer) {
             switch (answer) {
+                case Connect _ -> {
+                    if (open.contains(this)) {
+                        connected();
+                    }
+                }
                 case Unavailable _ -> fail(AttemptFailure.ERROR_RESPONSE);
                 case Served served -> {
                     if (open.remove(this)) {
@@ -274,14 +291,14 @@ final class Proxy implements Server {
         @Override
         public void failed(Response.Failure failure) {
             if (failure == Response.Failure.TIMED_OUT) {
-                fail(entry.isConnected ? AttemptFailure.RESPONSE_TIMEOUT : AttemptFailure.CONNECT_TIMEOUT);
+                fail(entry.isConnected() ? AttemptFailure.RESPONSE_TIMEOUT : AttemptFailure.CONNECT_TIMEOUT);
             } else {
                 broke();
             }
         }
 
         void broke() {
-            fail(entry.isConnected ? AttemptFailure.RESET : AttemptFailure.REFUSAL);
+            fail(entry.isConnected() ? AttemptFailure.RESET : AttemptFailure.REFUSAL);
         }
 
         private void fail(AttemptFailure failure) {

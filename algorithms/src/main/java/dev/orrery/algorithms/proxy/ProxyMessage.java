@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.proxy;
 
+import dev.orrery.sim.network.TcpRequest;
 import dev.orrery.sim.node.Message;
 import dev.orrery.sim.workload.shared.Requests;
 import java.util.List;
@@ -38,8 +39,17 @@ sealed interface ProxyMessage extends Message {
         }
     }
 
+    /** A TCP handshake over a partitioned link, and the response to it. Other handshakes take no time and need no message. */
+    record Connect() implements ProxyMessage, TcpRequest {
+        /** Returns TCP's initial retransmission timeout, which applies until a round trip has been measured. */
+        @Override
+        public long firstResendNanos() {
+            return 1_000_000_000;
+        }
+    }
+
     /** A request from a proxy to a backend, with its index among the attempts on that backend. */
-    record Forward(int attempt, Get request) implements ProxyMessage {
+    record Forward(int attempt, Get request) implements ProxyMessage, TcpRequest {
         @Override
         public String operation() {
             return Requests.OPERATION;
@@ -60,7 +70,7 @@ sealed interface ProxyMessage extends Message {
     record Unavailable(String reason) implements ProxyMessage {}
 
     /** An active health check, and the response to it. */
-    record Probe() implements ProxyMessage {}
+    record Probe() implements ProxyMessage, TcpRequest {}
 
     /** The end of a backend's connections, which fails all attempts before the given index. */
     record Reset(int before) implements ProxyMessage {}

@@ -22,14 +22,18 @@ final class Traffic implements Observer {
 
     private final Map<NodeId, List<Entry>> entries = new TreeMap<>();
 
+    /** By backend, the number of times that its process has started. */
+    private final Map<NodeId, Integer> starts = new TreeMap<>();
+
     private @Nullable Simulation simulation;
 
     /** The record of one attempt. */
     final class Entry {
         /** The number of earlier attempts on the same backend. */
         final int index;
-        /** Whether the handshake succeeded. Otherwise, the backend never sees the request. */
-        final boolean isConnected;
+
+        /** The process of the backend that accepted the connection, counted from 1; 0 until the handshake succeeds. */
+        private int peer;
 
         private final long sentAt = now();
         private long nanos;
@@ -37,9 +41,17 @@ final class Traffic implements Observer {
         private boolean isUnfinished;
         private Lookup lookup = Lookup.NONE;
 
-        private Entry(int index, boolean isConnected) {
+        private Entry(int index) {
             this.index = index;
-            this.isConnected = isConnected;
+        }
+
+        void connect(NodeId backend) {
+            peer = starts.getOrDefault(backend, 0);
+        }
+
+        /** Returns whether the handshake succeeded. Otherwise, the backend never sees the request. */
+        boolean isConnected() {
+            return peer > 0;
         }
 
         void end(Lookup result) {
@@ -69,10 +81,15 @@ final class Traffic implements Observer {
 
     /** Returns whether a TCP handshake succeeds now. It is not a message, because the kernel completes it even for a hung process. */
     boolean canConnect(NodeId proxy, NodeId backend) {
-        return simulation == null
-                || (simulation.process(backend) != null
-                        && simulation.canReach(proxy, backend)
-                        && simulation.canReach(backend, proxy));
+        return simulation == null || (simulation.process(backend) != null && !isPartitioned(proxy, backend));
+    }
+
+    boolean isPartitioned(NodeId proxy, NodeId backend) {
+        return simulation != null && !(simulation.canReach(proxy, backend) && simulation.canReach(backend, proxy));
+    }
+
+    void started(NodeId backend) {
+        starts.merge(backend, 1, Integer::sum);
     }
 
     /** Decides whether a backend responds to a request with an error. */
@@ -82,15 +99,18 @@ final class Traffic implements Observer {
                         backend.self(), () -> backend.random().next());
     }
 
-    Entry begin(NodeId proxy, NodeId backend) {
-        Entry entry = new Entry(attempts(backend), canConnect(proxy, backend));
+    Entry begin(NodeId backend) {
+        Entry entry = new Entry(attempts(backend));
         to(backend).add(entry);
         return entry;
     }
 
+    /** Returns whether an attempt has a connection to the backend's current process. */
     boolean isConnected(NodeId backend, int attempt) {
         // A corrupted message may have any index.
-        return attempt >= 0 && attempt < attempts(backend) && to(backend).get(attempt).isConnected;
+        return attempt >= 0
+                && attempt < attempts(backend)
+                && to(backend).get(attempt).peer == starts.getOrDefault(backend, 0);
     }
 
     int attempts(NodeId backend) {

@@ -96,8 +96,6 @@ record GeneratedScenario(long seed, String text) {
                 + (keepsDefaults || isTame ? "" : ", servers: " + (1 + random.below(5)))
                 + options(system, workload, keepsDefaults, isTame, random) + "}\n"
                 + "workload: {name: " + workload + ", clients: " + (2 + random.below(4)) + load
-                // By default, a client waits for the proxy's timeout of a minute, which outlasts the heal's bound.
-                + (isTame && workload.equals("requests") ? ", timeout: 1s" : "")
                 + (isTame || random.below(2) == 0 ? "" : ", driver: {" + pick(random, DRIVERS) + "}") + "}\n"
                 + "warm-up: 1s\nfaults: " + faults + "\n"
                 + (isTame

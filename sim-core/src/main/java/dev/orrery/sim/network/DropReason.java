@@ -29,6 +29,11 @@ public enum DropReason {
         this.text = text;
     }
 
+    /** Returns whether a link lost the message, as opposed to its receiver. */
+    public boolean isOnLink() {
+        return this != DOWN && this != REFUSED && this != OVERLOAD;
+    }
+
     /**
      * Returns the reason as a trace has it.
      *

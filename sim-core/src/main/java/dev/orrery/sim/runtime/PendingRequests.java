@@ -31,6 +31,13 @@ final class PendingRequests {
         return found;
     }
 
+    /** Returns a request; null if it no longer waits. */
+    @Nullable
+    PendingRequest get(int ticket) {
+        int place = placeOf(ticket);
+        return place < 0 ? null : table[place];
+    }
+
     /** Returns the index of a request in the table; -1 if it no longer waits. */
     int placeOf(int ticket) {
         for (int place = home(table, ticket); ; place = next(table, place)) {
@@ -88,10 +95,19 @@ final class PendingRequests {
 
     /** A request that waits for its answer; run by its own timer when it times out. */
     static final class PendingRequest implements Runnable {
+        /** Linux's maximum retransmission timeout. */
+        private static final long MAX_RESEND_NANOS = 120_000_000_000L;
+
         final int ticket;
         private final PendingRequests pending;
         private final Response response;
         private final HostTimer timeout;
+
+        /** The nanoseconds after which a lost request is resent; 0 if it is not resent. */
+        private long requestResendNanos;
+
+        /** The same for the response, whose sender has a separate backoff. */
+        private long responseResendNanos;
 
         PendingRequest(int ticket, PendingRequests pending, Incarnation sender, Response response) {
             this.ticket = ticket;
@@ -102,6 +118,23 @@ final class PendingRequests {
 
         void startTimeout(long timeoutNanos) {
             timeout.set(timeoutNanos);
+        }
+
+        void resendIfLost(long firstNanos) {
+            requestResendNanos = firstNanos;
+            responseResendNanos = firstNanos;
+        }
+
+        /** Returns the nanoseconds until a lost message is resent, and doubles them for the next loss. Returns 0 if it is not resent. */
+        long backOff(boolean isResponse) {
+            long nanos = isResponse ? responseResendNanos : requestResendNanos;
+            long doubled = Math.min(2 * nanos, MAX_RESEND_NANOS);
+            if (isResponse) {
+                responseResendNanos = doubled;
+            } else {
+                requestResendNanos = doubled;
+            }
+            return nanos;
         }
 
         /** Times out. A request that ends in another way cancels its timer before this. */

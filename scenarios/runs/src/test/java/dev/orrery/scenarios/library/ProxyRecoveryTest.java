@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.run.FinishedRun;
+import dev.orrery.sim.MessageTraffic;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.request.Request;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of the load balancer with restarts and network faults. */
@@ -25,6 +28,87 @@ final class ProxyRecoveryTest {
 
         // One response from n2, which the proxy passes on.
         assertEquals(2, sent(run, "Served"), "seed 1");
+    }
+
+    /**
+     * The request is sent at 1s and takes 100ms. TCP resends data after 0.2s, 0.6s, 1.4s and 3s, and a handshake after 1s and 3s. A response
+     * that is first sent at 1.1s therefore arrives at 2.5s.
+     */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            partition: {between: [n1, proxy-1]}, at: 1050ms, for: 1s                  | 2500
+            partition: {between: [n1, proxy-1], block: reject}, at: 1050ms, for: 1s   | 2500
+            partition: {between: [n1, proxy-1]}, at: 500ms, for: 1s                   | 2100
+            partition: {between: [n1, proxy-1]}, at: 500ms, for: 2s                   | 4100
+            partition: {between: [n1, proxy-1], direction: from}, at: 500ms, for: 2s  | 4100
+            partition: {between: [n1, proxy-1], block: queue}, at: 500ms, for: 2s     | 2600
+            loss: {node: n1, percent: 100%}, at: 500ms, for: 1s                       | 1700
+            corrupt: {node: n1, percent: 100%}, at: 500ms, for: 2s                    | 4100
+            """)
+    void lostMessageIsResentAndExecutedOnce(String fault, long completedMillis) {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: load-balancer, nodes: 1}
+                duration: 5s
+                network: {latency: 0s}
+                workload: {name: requests, timeout: 10s, arrivals: [1s 100ms]}
+                faults: [{%s}]
+                """.formatted(fault));
+
+        assertEquals(completedMillis * 1_000_000, run.history().get(0).completedAt(), "seed 1");
+        assertEquals(1, delivered(run, "Forward"), "seed 1");
+    }
+
+    @Test
+    void resendingEndsWithTheTimeout() {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: load-balancer, nodes: 1, options: {timeout: 1s}}
+                duration: 5s
+                workload: {name: requests, timeout: 10s, arrivals: [1s]}
+                faults: [{loss: {node: n1, percent: 100%}, at: 500ms, for: 1500ms}]
+                """);
+
+        assertEquals(3, sent(run, "Forward"), "seed 1");
+        assertEquals(0, delivered(run, "Forward"), "seed 1");
+    }
+
+    @Test
+    void restartedServerResetsAResentRequest() {
+        FinishedRun run = RecoveryRuns.run(1, """
+                system: {name: load-balancer, nodes: 2}
+                duration: 5s
+                network: {latency: 0s}
+                workload: {name: requests, timeout: 10s, arrivals: [1s]}
+                faults: [{loss: {node: n1, percent: 100%}, at: 500ms, for: 1s}, {kill: n1, at: 1300ms, for: 100ms}]
+                """);
+
+        assertEquals(1_600_000_000L, run.history().get(0).completedAt(), "seed 1");
+        assertEquals(1, run.backends().get(0).failures(), "seed 1");
+        // One response from n2, which the proxy passes on.
+        assertEquals(2, sent(run, "Served"), "seed 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"partition: {between: [n1, proxy-1]}", "loss: 30%"})
+    void fewClientsRecoverSoonAfterTheHeal(String fault) {
+        for (int seed = 1; seed <= 5; seed++) {
+            FinishedRun run = RecoveryRuns.run(seed, """
+                    system: {name: load-balancer, nodes: 3}
+                    duration: 10s
+                    workload: {name: requests, clients: 2, rate: 10/s}
+                    faults: [{%s, at: 2s, for: 2s}]
+                    heal: {at: 4s, converge-within: 5s}
+                    """.formatted(fault));
+
+            assertEquals(Verdict.PASS, run.result().outcome().verdict(), "seed " + seed);
+            assertEquals(100, run.requests().ledger().counts().ok(), "seed " + seed);
+        }
+    }
+
+    private static long delivered(FinishedRun run, String kind) {
+        return run.traffic().stream()
+                .filter(traffic -> traffic.kind().equals(kind))
+                .mapToLong(MessageTraffic::delivered)
+                .sum();
     }
 
     @Test
