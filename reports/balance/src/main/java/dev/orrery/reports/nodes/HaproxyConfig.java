@@ -85,6 +85,7 @@ final class HaproxyConfig {
                 group.context = () -> {
                     List<Line> route = route(proxies, group.name(), section);
                     HaproxyRules.findRewrites(route, group);
+                    HaproxyRouting.omitFrom(group.rules, section, route);
                     proxies.forEach(group.captures::add);
                     route.stream()
                             .filter(line -> line.word(0).matches("maxconn|rate-limit"))

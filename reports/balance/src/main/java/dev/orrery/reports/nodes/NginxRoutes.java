@@ -66,6 +66,10 @@ record NginxRoutes(NginxTree root) {
                 .distinct()
                 .toList();
         ProxyRules rules = group.rules;
+        // A log does not show which requests shared a connection.
+        passes.stream()
+                .filter(NginxRoutes::isStream)
+                .forEach(pass -> rules.omit(pass.line, pass.name + " in a stream"));
         settings.stream().findFirst().ifPresent(first -> {
             rules.options.putAll(first);
             rules.options.remove("non-idempotent");
@@ -143,10 +147,9 @@ record NginxRoutes(NginxTree root) {
                 inherited(pass, "connect_timeout")
                         .flatMap(line -> rules.time(line, line.word(1), "s"))
                         .orElse("1m"));
-        boolean isStream = pass.outwards().anyMatch(block -> block.name.equals("stream"));
         List<String> conditions = inherited(pass, "next_upstream")
                 .map(Line::words)
-                .orElse(isStream ? List.of("on") : List.of("error", "timeout"));
+                .orElse(isStream(pass) ? List.of("on") : List.of("error", "timeout"));
         if (conditions.contains("non_idempotent")) {
             rules.sendsOnce = method -> false;
             options.put("non-idempotent", "0");
@@ -165,6 +168,12 @@ record NginxRoutes(NginxTree root) {
             options.put("retries", String.valueOf(tries - 1));
         }
         return options;
+    }
+
+    /** Returns whether a directive passes TCP connections. In an included file, this shows only in that it is outside of a location. */
+    private static boolean isStream(NginxTree pass) {
+        return pass.server().filter(server -> server.children.contains(pass)).isPresent()
+                && !pass.line.word(1).contains("://");
     }
 
     /** Finds the setting of the module that a directive such as {@code proxy_pass} belongs to. */

@@ -104,6 +104,18 @@ final class ProxyRulesTest {
             backend u~option abortonclose~server a x:80                                          | 'option abortonclose'
             backend u~http-request disable-l7-retry if is_api~server a x:80                      | 'http-request disable-l7-retry'
             backend u~server a x:80 check on-error mark-down                                     | 'on-error'
+            backend u~mode tcp~server a x:80                                                     | 'mode tcp'
+            defaults~mode tcp~backend u~server a x:80                                            | 'mode tcp'
+            defaults~mode tcp~backend u~mode http~server a x:80                                  |
+            listen u~mode http~bind :80~server a x:80                                            |
+            frontend f~use_backend u if { nbsrv(u) ge 2 }~backend u~server a x:80                | 'use_backend'
+            frontend f~acl ok srv_is_up(u/a)~use_backend v if !ok~default_backend u~backend u~server a x:80 | 'use_backend'
+            backend u~http-request deny if { queue gt 10 }~server a x:80                         | 'http-request'
+            frontend f~acl few nbsrv(u) lt 2~monitor fail if few~default_backend u~backend u~server a x:80  |
+            frontend f~use_backend queue if { path_beg /queue }~default_backend u~backend u~server a x:80   |
+            stream { upstream u { server a:1; } server { listen 1; proxy_pass u; } }             | 'proxy_pass in a stream'
+            upstream u { server a:1; } server { listen 1; proxy_pass u; }                        | 'proxy_pass in a stream'
+            upstream u { server a; } server { location / { grpc_pass u; } }                      |
             upstream u { server a; } server { gzip on; location / { proxy_pass http://u; } }     |
             upstream u { server a; } server { mirror /m; location / { proxy_pass http://u; } }   | 'mirror'
             upstream u { server a; } server { location / { proxy_pass http://u; error_page 502 = @b; } } | 'error_page'
@@ -115,6 +127,25 @@ final class ProxyRulesTest {
                 read(text).rules().omitted().stream()
                         .map(each -> each.replaceFirst(" on line.*", ""))
                         .toList());
+    }
+
+    @Test
+    void completeConfigurationWithoutAModeBalancesConnections() {
+        assertEquals(
+                List.of("'mode tcp', which applies unless you write 'mode http'"),
+                read("listen u~bind :80~server a x:80").rules().omitted());
+    }
+
+    /** A negative interval counts back from the last retry, which is the simulation's default. */
+    @ParameterizedTest
+    @CsvSource({"1, 3, 1", "2, 3, 2", "-2, 3, 2", "-2, 5, 4", "-1, 3,", "3, 3,"})
+    void redispatchIntervalBecomesAnOption(int interval, int retries, String expected) {
+        ProxyRules rules = read("backend u~option redispatch " + interval + "~retries " + retries + "~server a x:80")
+                .rules();
+
+        assertEquals("true", rules.options().get("redispatch"));
+        assertEquals(expected, rules.options().get("redispatch-interval"));
+        assertEquals(List.of(), rules.omitted());
     }
 
     private static NodeGroup read(String text) {
