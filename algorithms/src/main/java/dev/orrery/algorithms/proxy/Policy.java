@@ -3,41 +3,39 @@ package dev.orrery.algorithms.proxy;
 import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.algorithms.hashing.Spillover;
+import dev.orrery.algorithms.proxy.Upstream.Credit;
 import dev.orrery.sim.node.Host;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.system.Options;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A proxy's choice of a server for each attempt. */
 final class Policy {
-    private static final Comparator<Upstream> BY_LOAD =
-            (one, other) -> Long.compare(one.inFlight * other.weight(), other.inFlight * one.weight());
-
-    /** HAProxy's order for least connections, in which the server whose load has been unchanged the longest wins a tie. */
-    private static final Comparator<Upstream> BY_NEXT_LOAD = (one, other) -> {
-        int order = Long.compare(nextLoad(one) * other.weight(), nextLoad(other) * one.weight());
-        return order == 0 ? Long.compare(one.changed, other.changed) : order;
-    };
-
     private final Map<String, Upstream> servers = new LinkedHashMap<>();
     private @Nullable KeyPlacement placement;
     private final BalancingPolicy rule;
     private final String name;
     private final boolean isHaproxy;
+    private final boolean balancesConnections;
+    private final long zoneMinServers;
+    private final long panicPercent;
     private final Host host;
 
     Policy(Options options, Host host) {
         this.name = options.get(ProxyOptions.POLICY);
         this.isHaproxy = ProxyOptions.isHaproxy(options);
+        this.balancesConnections = options.get(ProxyOptions.CONNECTIONS) > 0;
+        this.zoneMinServers = options.get(ProxyOptions.ZONE_MIN_SERVERS);
+        this.panicPercent = options.get(ProxyOptions.PANIC_THRESHOLD);
         this.host = host;
         rule = switch (name) {
             case "round-robin", "hash" -> this::ownerOrNext;
@@ -60,8 +58,36 @@ final class Policy {
         rule.completed(server, latencyNanos, succeeded, host.clock().monotonic());
     }
 
-    private static long nextLoad(Upstream server) {
-        return server.inFlight == 0 ? 0 : server.inFlight + 1;
+    private long load(Upstream server) {
+        return balancesConnections ? server.connections : server.inFlight;
+    }
+
+    private int compareLoad(Upstream one, Upstream other) {
+        return Long.compare(load(one) * other.weight(), load(other) * one.weight());
+    }
+
+    private long nextLoad(Upstream server) {
+        return load(server) == 0 ? 0 : load(server) + 1;
+    }
+
+    /** Applies HAProxy's order for least connections, in which the server whose load has been unchanged the longest wins a tie. */
+    private int compareNextLoad(Upstream one, Upstream other) {
+        int order = Long.compare(nextLoad(one) * other.weight(), nextLoad(other) * one.weight());
+        return order == 0 ? Long.compare(one.changed, other.changed) : order;
+    }
+
+    /** Returns whether so few servers are healthy that the health checks are ignored. */
+    boolean isPanicking() {
+        if (panicPercent == 0) {
+            return false;
+        }
+        List<Upstream> primaries = filter(servers.values(), server -> server.config.isPrimary());
+        return 100L * filter(primaries, Upstream::isHealthy).size() < panicPercent * primaries.size();
+    }
+
+    /** Returns the test for the servers that may get requests now. */
+    Predicate<Upstream> usable() {
+        return isPanicking() ? server -> server.config.server().up() : Upstream::isAvailable;
     }
 
     /** Returns the hash that decides a key's server, as {@link KeyPlacement#hash} does; null if the key does not decide. */
@@ -73,14 +99,14 @@ final class Policy {
     /**
      * Returns the server for an attempt; null if none is available.
      *
+     * @param zone the client's zone; empty if it has none
      * @param tried the servers of the request's earlier attempts. nginx excludes all of them, and HAProxy avoids the last if it can
      */
     @Nullable
-    Upstream choose(String key, @Nullable Long hash, List<Upstream> tried) {
+    Upstream choose(String key, @Nullable Long hash, String zone, List<Upstream> tried) {
         List<Upstream> available = filter(
-                servers.values(),
-                server -> server.isAvailable() && (isHaproxy || !(server.isFull() || tried.contains(server))));
-        List<Upstream> all = filter(available, server -> !server.config.isBackup());
+                servers.values(), usable().and(server -> isHaproxy || !(server.isFull() || tried.contains(server))));
+        List<Upstream> all = preferZone(zone, filter(available, server -> !server.config.isBackup()));
         List<Upstream> free = filter(all, server -> !server.isFull());
         // HAProxy's ring ignores connection limits, so a request may wait although another server is free.
         boolean usesRing = hash != null || name.equals("random") || name.equals("two-choices");
@@ -95,6 +121,15 @@ final class Policy {
             return chosen;
         }
         throw new IllegalStateException("the policy " + name + " must return one of choice.candidates()");
+    }
+
+    /** Returns the candidates in the client's zone if there are enough of them, and otherwise all candidates. */
+    private List<Upstream> preferZone(String zone, List<Upstream> candidates) {
+        if (zoneMinServers == 0 || zone.isEmpty() || isPanicking()) {
+            return candidates;
+        }
+        List<Upstream> local = filter(candidates, server -> server.zone.equals(zone));
+        return local.size() >= zoneMinServers ? local : candidates;
     }
 
     private Upstream ownerOrNext(Choice choice) {
@@ -114,7 +149,7 @@ final class Policy {
     }
 
     /** Skips the turns of a server that a retry avoids, so that the order of later turns does not change. */
-    private static Upstream nextAccepted(List<Upstream> candidates, Predicate<Upstream> accepted) {
+    private Upstream nextAccepted(List<Upstream> candidates, Predicate<Upstream> accepted) {
         Upstream server = roundRobin(candidates);
         while (!accepted.test(server)) {
             server = roundRobin(candidates);
@@ -123,23 +158,26 @@ final class Policy {
     }
 
     /** Applies smooth weighted round robin, which interleaves the turns of a heavy server with the other turns. */
-    private static Upstream roundRobin(List<Upstream> candidates) {
+    private Upstream roundRobin(List<Upstream> candidates) {
         Upstream best = candidates.get(0);
+        String zone = best.zone;
+        boolean isWithinZone = zoneMinServers > 0 && candidates.stream().allMatch(server -> server.zone.equals(zone));
+        Function<Upstream, Credit> credit = server -> isWithinZone ? server.zoneCredit : server.credit;
         long total = 0;
         for (Upstream server : candidates) {
-            total += server.earnCredit();
-            best = server.credit > best.credit ? server : best;
+            total += server.earn(credit.apply(server));
+            best = credit.apply(server).value > credit.apply(best).value ? server : best;
         }
-        best.credit -= total;
+        credit.apply(best).value -= total;
         return best;
     }
 
     private Upstream leastConnections(List<Upstream> candidates) {
         if (isHaproxy) {
-            return Collections.min(candidates, BY_NEXT_LOAD);
+            return Collections.min(candidates, this::compareNextLoad);
         }
-        Upstream least = Collections.min(candidates, BY_LOAD);
-        return roundRobin(filter(candidates, server -> BY_LOAD.compare(server, least) == 0));
+        Upstream least = Collections.min(candidates, this::compareLoad);
+        return roundRobin(filter(candidates, server -> compareLoad(server, least) == 0));
     }
 
     /** Compares two random servers. HAProxy may choose the same server twice. */
@@ -147,7 +185,7 @@ final class Policy {
         Upstream first = random(candidates, accepted);
         Upstream second =
                 random(candidates, isHaproxy || candidates.size() == 1 ? accepted : server -> !server.equals(first));
-        return BY_LOAD.compare(first, second) < 0 ? first : second;
+        return compareLoad(first, second) < 0 ? first : second;
     }
 
     /** Chooses by weight. HAProxy chooses a point on its ring instead, which is uneven for low weights. */

@@ -1,5 +1,6 @@
 package dev.orrery.algorithms.proxy;
 
+import dev.orrery.algorithms.proxy.ClientConnections.Connection;
 import dev.orrery.algorithms.proxy.ProxyMessage.Connect;
 import dev.orrery.algorithms.proxy.ProxyMessage.Forward;
 import dev.orrery.algorithms.proxy.ProxyMessage.Get;
@@ -22,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A proxy, which forwards each request to a backend and retries it after a failure. It uses no CPU time. */
@@ -40,6 +42,7 @@ final class Proxy implements Server {
     private final Pool pool;
     private final List<Upstream> servers = new ArrayList<>();
     private final Policy policy;
+    private final ClientConnections connections;
     private int loadedVersion = -1;
     private final Set<Attempt> open = new LinkedHashSet<>();
     private long loadChanges;
@@ -49,8 +52,28 @@ final class Proxy implements Server {
 
     private long tickets;
 
-    /** A client's request, with the servers of its attempts so far. If it is sent once, only a failure to connect is retried. */
-    private record Exchange(Get request, @Nullable Long hash, boolean isSentOnce, Reply reply, List<Upstream> tried) {}
+    /**
+     * A client's request.
+     *
+     * @param zone the client's zone; empty if it has none
+     * @param connection the long-lived connection that carries it; null if the proxy balances each request
+     * @param isSentOnce whether only a failure to connect is retried
+     * @param tried the servers of its attempts so far
+     */
+    private record Exchange(
+            Get request,
+            @Nullable Long hash,
+            String zone,
+            @Nullable Connection connection,
+            boolean isSentOnce,
+            Reply reply,
+            List<Upstream> tried) {
+        /** Returns the server to which its connection is open; null if there is none. */
+        @Nullable
+        Upstream connectedServer() {
+            return connection == null ? null : connection.server();
+        }
+    }
 
     Proxy(Host host, Pool pool, Options options, Traffic traffic) {
         this.host = host;
@@ -61,6 +84,7 @@ final class Proxy implements Server {
         retried = AttemptFailure.named(options.get(ProxyOptions.RETRY_ON));
         this.pool = pool;
         policy = new Policy(options, host);
+        connections = new ClientConnections(host, options);
     }
 
     @Override
@@ -75,12 +99,15 @@ final class Proxy implements Server {
         }
         boolean isRunning = loadedVersion >= 0;
         loadedVersion = pool.version;
+        servers.stream()
+                .filter(server -> !isInPool(server))
+                .forEach(server -> connections.closeAllTo(server.config.node()));
         servers.removeIf(server -> !isInPool(server));
         long interval = options.get(ProxyOptions.CHECK_INTERVAL);
         // New servers are at the end of the pool.
         for (ServerConfig config :
                 pool.servers.values().stream().skip(servers.size()).toList()) {
-            Upstream server = new Upstream(config, host, this::healthChanged);
+            Upstream server = new Upstream(config, traffic.zone(config.node()), host, this::healthChanged);
             if (interval > 0 && config.isChecked() && config.server().up()) {
                 new HealthCheck(host, server, pool, options, traffic)
                         .schedule(interval / pool.servers.size() * servers.size());
@@ -112,9 +139,10 @@ final class Proxy implements Server {
 
     private void recordExclusions() {
         Set<NodeId> excluded = new TreeSet<>(pool.all);
-        servers.stream().filter(Upstream::isHealthy).forEach(server -> excluded.remove(server.config.node()));
+        Predicate<Upstream> isIncluded = policy.isPanicking() ? _ -> true : Upstream::isHealthy;
+        servers.stream().filter(isIncluded).forEach(server -> excluded.remove(server.config.node()));
         List<String> clauses = servers.stream()
-                .filter(server -> !server.isHealthy())
+                .filter(isIncluded.negate())
                 .map(server ->
                         host.self() + " excluded " + server.config.node() + " because of " + server.excludingOptions())
                 .toList();
@@ -135,13 +163,16 @@ final class Proxy implements Server {
         boolean isSentOnce = percent > 0
                 && retried.stream().anyMatch(AttemptFailure::wasSent)
                 && host.random().below(100) < percent;
-        Exchange exchange = new Exchange(request, hash, isSentOnce, reply, new ArrayList<>());
+        String zone = traffic.zone(from);
+        Exchange exchange =
+                new Exchange(request, hash, zone, connections.pick(zone), isSentOnce, reply, new ArrayList<>());
         dispatch(exchange, choose(exchange));
     }
 
     @Override
     public void receive(NodeId from, Message message) {
         if (message instanceof Reset reset) {
+            connections.closeAllTo(from);
             for (Attempt attempt : List.copyOf(open)) {
                 if (attempt.server.config.node().equals(from) && attempt.entry.index < reset.before()) {
                     attempt.broke();
@@ -152,7 +183,10 @@ final class Proxy implements Server {
 
     private @Nullable Upstream choose(Exchange exchange) {
         reload();
-        return policy.choose(exchange.request().key(), exchange.hash(), exchange.tried());
+        Upstream connected = exchange.connectedServer();
+        return connected != null && !exchange.tried().contains(connected)
+                ? connected
+                : policy.choose(exchange.request().key(), exchange.hash(), exchange.zone(), exchange.tried());
     }
 
     private void dispatch(Exchange exchange, @Nullable Upstream server) {
@@ -187,7 +221,7 @@ final class Proxy implements Server {
             // A reload can call this method again, so it must not happen between choosing and removing a request.
             reload();
         }
-        boolean isUp = server.isAvailable() && isInPool(server);
+        boolean isUp = policy.usable().test(server) && isInPool(server);
         while (!own.isEmpty() && !(isUp && server.isFull())) {
             Upstream next = choose(own.firstEntry().getValue());
             if (next != null && next.isFull() && next.config.name().equals(server.config.name())) {
@@ -248,7 +282,7 @@ final class Proxy implements Server {
             }
             exchange.tried().add(server);
             open.add(this);
-            if (traffic.canConnect(host.self(), node)) {
+            if (server.equals(exchange.connectedServer()) || traffic.canConnect(host.self(), node)) {
                 connected();
             } else if (traffic.isPartitioned(host.self(), node)) {
                 host.request(node, new Connect(), connectTimeout, this);
@@ -259,6 +293,10 @@ final class Proxy implements Server {
 
         private void connected() {
             entry.connect(server.config.node());
+            Connection connection = exchange.connection();
+            if (connection != null && isInPool(server)) {
+                connection.open(server);
+            }
             forward(options.get(ProxyOptions.TIMEOUT));
         }
 
@@ -306,6 +344,10 @@ final class Proxy implements Server {
                 return;
             }
             entry.fail();
+            Connection connection = exchange.connection();
+            if (connection != null && failure != AttemptFailure.ERROR_RESPONSE) {
+                connection.closeIfTo(server.config.node());
+            }
             policy.completed(server, host.clock().monotonic() - sentAt, /* succeeded= */ false);
             long retriesLeft =
                     options.get(ProxyOptions.RETRIES) + 1 - exchange.tried().size();
@@ -350,14 +392,15 @@ final class Proxy implements Server {
             if (!isHaproxy) {
                 return true;
             }
+            Predicate<Upstream> isUsable = policy.usable();
             boolean hasAlternative = !ProxyOptions.hashes(options)
                     && servers.stream()
-                                    .filter(each -> each.config.isPrimary() && each.isAvailable())
+                                    .filter(each -> each.config.isPrimary() && isUsable.test(each))
                                     .count()
                             > 1;
             long interval = options.get(ProxyOptions.REDISPATCH_INTERVAL);
             boolean isDue = interval == 0 ? retriesLeft == 1 : exchange.tried().size() % interval == 0;
-            return options.get(ProxyOptions.REDISPATCH) && (isDue || !server.isAvailable() || hasAlternative);
+            return options.get(ProxyOptions.REDISPATCH) && (isDue || !isUsable.test(server) || hasAlternative);
         }
     }
 }

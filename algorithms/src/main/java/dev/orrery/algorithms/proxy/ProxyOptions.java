@@ -88,6 +88,30 @@ final class ProxyOptions {
             "Number of proxies, named proxy-1, proxy-2 and so on. Each request goes to a random proxy, and proxies"
                     + " share no state.");
 
+    static final Option<Long> CONNECTIONS = Option.count(
+                    "connections",
+                    0,
+                    0,
+                    100_000,
+                    "Number of long-lived connections, as with gRPC or HTTP/2, from each zone's clients to each proxy. Each request uses"
+                            + " a random connection, and the policy chooses a server only when a connection opens. With 0, it chooses for each request.")
+            .ignoredWith("policy", "hash");
+
+    static final Option<Long> MAX_CONNECTION_AGE = optional(
+                    "max-connection-age",
+                    "0s",
+                    "Time after which a connection is replaced, so that new servers get requests. As in gRPC, it varies by 10% in both"
+                            + " directions. 0s means no limit.")
+            .ignoredWith("connections", "0");
+
+    static final Option<Long> ZONE_MIN_SERVERS = Option.count(
+            "zone-min-servers",
+            0,
+            0,
+            10_000,
+            "Zone-aware routing: a request stays in its client's zone while that zone has at least this many available servers."
+                    + " Otherwise, it may go to any zone. 0 disables it.");
+
     static final Option<Long> TIMEOUT = Option.duration(
                     "timeout", "60s", "Time that a proxy waits for a server's response.")
             .varied(AnyDuration.SAFE);
@@ -183,6 +207,14 @@ final class ProxyOptions {
     static final Option<Long> RISE = forChecks(Option.count(
             "check-rise", 2, 1, 1_000_000, "Number of consecutive passed checks that mark a server as up."));
 
+    static final Option<Long> PANIC_THRESHOLD = Option.percent(
+            "panic-threshold",
+            0,
+            0,
+            100,
+            "Percentage of healthy servers below which a proxy ignores its health checks and zones, like Envoy's panic threshold."
+                    + " Backup servers do not count. 0 disables it.");
+
     static final Option<Long> SLOW_START = optional(
             "slow-start",
             "0s",
@@ -209,6 +241,9 @@ final class ProxyOptions {
             HASH_TAG,
             BALANCE_FACTOR,
             PROXIES,
+            CONNECTIONS,
+            MAX_CONNECTION_AGE,
+            ZONE_MIN_SERVERS,
             TIMEOUT,
             CONNECT_TIMEOUT,
             QUEUE_TIMEOUT,
@@ -224,6 +259,7 @@ final class ProxyOptions {
             CHECK,
             FALL,
             RISE,
+            PANIC_THRESHOLD,
             SLOW_START,
             CACHE_SIZE,
             MISS_COST);

@@ -61,6 +61,10 @@ record ServerConfig(
         if (servers.stream().noneMatch(ServerConfig::isPrimary)) {
             throw new IllegalArgumentException("servers must include a server that is neither down nor a backup");
         }
+        if (options.get(ProxyOptions.CONNECTIONS) > 0 && servers.stream().anyMatch(each -> each.maxConnections > 0)) {
+            throw new IllegalArgumentException(
+                    "max-conns limits requests, so it does not work with connections: remove either of them");
+        }
         return servers;
     }
 

@@ -12,6 +12,7 @@ import dev.orrery.sim.request.Outages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +87,11 @@ final class Traffic implements Observer {
 
     boolean isPartitioned(NodeId proxy, NodeId backend) {
         return simulation != null && !(simulation.canReach(proxy, backend) && simulation.canReach(backend, proxy));
+    }
+
+    /** Returns a node's zone; empty if it has none. */
+    String zone(NodeId node) {
+        return simulation == null ? "" : Objects.requireNonNullElse(simulation.zone(node), "");
     }
 
     void started(NodeId backend) {

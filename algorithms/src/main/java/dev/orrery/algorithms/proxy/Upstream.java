@@ -12,6 +12,10 @@ final class Upstream implements BalancingPolicy.Candidate {
     private static final int STEPS = 16;
 
     final ServerConfig config;
+
+    /** The zone of its node; empty if it has none. */
+    final String zone;
+
     private final Host host;
     private final Consumer<Upstream> onHealthChange;
     private long maxFails;
@@ -19,11 +23,17 @@ final class Upstream implements BalancingPolicy.Candidate {
     /** The requests in flight, including those that wait to retry on this server. */
     long inFlight;
 
+    /** The open long-lived connections. */
+    long connections;
+
     /** The position of the last change of {@link #inFlight} among the changes for all servers. */
     long changed;
 
-    /** The score in smooth weighted round robin. */
-    long credit;
+    /** The score for the turns among all servers. */
+    final Credit credit = new Credit();
+
+    /** The score for the turns within its zone. With a single score, requests from other zones would make these turns uneven. */
+    final Credit zoneCredit = new Credit();
 
     /** The weight in round robin, which drops after a failure and then recovers. */
     private long effectiveWeight;
@@ -42,8 +52,14 @@ final class Upstream implements BalancingPolicy.Candidate {
     /** The number of consecutive active checks that contradict {@link #passesChecks}. */
     private long contradictions;
 
-    Upstream(ServerConfig config, Host host, Consumer<Upstream> onHealthChange) {
+    /** A score in smooth weighted round robin. */
+    static final class Credit {
+        long value;
+    }
+
+    Upstream(ServerConfig config, String zone, Host host, Consumer<Upstream> onHealthChange) {
         this.config = config;
+        this.zone = zone;
         this.host = host;
         this.onHealthChange = onHealthChange;
         this.effectiveWeight = fullWeight();
@@ -117,10 +133,10 @@ final class Upstream implements BalancingPolicy.Candidate {
         return Math.floorDiv(host.clock().monotonic(), SECOND);
     }
 
-    /** Adds one round's weight to the credit, and returns that weight. */
-    long earnCredit() {
+    /** Adds one round's weight to one of its scores, and returns that weight. */
+    long earn(Credit score) {
         long earned = effectiveWeight * step();
-        credit += earned;
+        score.value += earned;
         effectiveWeight = Math.min(fullWeight(), effectiveWeight + 1);
         return earned;
     }

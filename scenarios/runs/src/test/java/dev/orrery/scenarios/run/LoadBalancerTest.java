@@ -367,11 +367,25 @@ final class LoadBalancerTest {
     @CsvSource({
         "slow-server, policy=round-robin, policy=least-connections",
         "dead-cache, placement=modulo, placement=ring",
-        "bounded-hot-key, balance-factor=0, balance-factor=125"
+        "bounded-hot-key, balance-factor=0, balance-factor=125",
+        "long-lived-connections, max-connection-age=0s, max-connection-age=2s",
+        "small-zone, zone-min-servers=1, zone-min-servers=2"
     })
     void bundledScenariosShowWhatTheyDescribe(String name, String worse, String better) throws IOException {
         assertTrue(latencies(bundled(name, worse)).quantile(0.99)
                 > 1.5 * latencies(bundled(name, better)).quantile(0.99));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0%, 2184", "50%, 5"})
+    void panicThresholdEndsTheBundledOutage(String threshold, long failed) throws IOException {
+        assertEquals(
+                failed,
+                bundled("health-check-panic", "panic-threshold=" + threshold)
+                        .requests()
+                        .ledger()
+                        .counts()
+                        .failed());
     }
 
     @Test
