@@ -168,8 +168,9 @@ final class RealFleetTest {
 
     /** Compares the prediction with the real responses, each of which is its server's letter, and with the simulated percentages. */
     private static void compare(String predicted, String responses, double[] simulated) {
-        double[] expected =
-                Stream.of(predicted.split(" ")).mapToDouble(Double::parseDouble).toArray();
+        double[] expected = Stream.of(predicted.split(" ", -1))
+                .mapToDouble(Double::parseDouble)
+                .toArray();
         double[] real = SERVERS.chars()
                 .mapToDouble(server ->
                         100.0 * responses.chars().filter(each -> each == server).count() / responses.length())

@@ -1,9 +1,7 @@
 package dev.orrery.reports.nodes;
 
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** A search for the settings with which HAProxy does not balance each request within one backend, as a replay of the log does. */
 final class HaproxyRouting {
@@ -20,10 +18,10 @@ final class HaproxyRouting {
      */
     static void omitFrom(ProxyRules rules, List<Line> backend, List<Line> route) {
         omitTcpMode(rules, backend, route);
-        Set<String> acls = route.stream()
+        List<String> acls = route.stream()
                 .filter(line -> line.word(0).equals("acl") && readsPoolState(line))
                 .map(line -> line.word(1))
-                .collect(Collectors.toSet());
+                .toList();
         for (Line line : route) {
             boolean usesAcl = line.words().stream().skip(2).anyMatch(word -> acls.contains(word.replace("!", "")));
             if (line.word(0).matches("use_backend|redirect|(http|tcp)-request") && (usesAcl || readsPoolState(line))) {

@@ -31,7 +31,9 @@ final class BalancerFleetTest {
     /** Each request uses a random connection, so the percentages have a standard deviation of up to 1.5 points. */
     private static void assertPercentages(String expected, FinishedRun run) {
         assertArrayEquals(
-                Stream.of(expected.split(" ")).mapToDouble(Double::parseDouble).toArray(),
+                Stream.of(expected.split(" ", -1))
+                        .mapToDouble(Double::parseDouble)
+                        .toArray(),
                 run.backends().stream()
                         .mapToDouble(load -> load.requests() / 12.0)
                         .toArray(),
