@@ -111,6 +111,11 @@ public final class LoadBalancer implements SystemProvider, SystemHooks {
     }
 
     @Override
+    public @Nullable String optionForZones(Options options) {
+        return options.get(ProxyOptions.ZONE_MIN_SERVERS) > 0 ? ProxyOptions.ZONE_MIN_SERVERS.name() : null;
+    }
+
+    @Override
     public @Nullable String validate(int servers, Options options) {
         return validateWeights(
                 equalWeights(IntStream.range(0, servers)

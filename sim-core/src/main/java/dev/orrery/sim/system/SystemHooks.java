@@ -181,6 +181,11 @@ public interface SystemHooks {
         return false;
     }
 
+    /** Returns the name of a chosen option that has an effect only on clients in a zone with servers. By default there is none. */
+    default @Nullable String optionForZones(Options options) {
+        return null;
+    }
+
     /** Validates the servers' names and weights, as {@link SystemProvider#validate} does for their number. The default accepts any servers. */
     default @Nullable String validateWeights(Map<NodeId, Integer> weights, Options options) {
         return null;

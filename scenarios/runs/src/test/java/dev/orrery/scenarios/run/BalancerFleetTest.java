@@ -90,7 +90,6 @@ final class BalancerFleetTest {
             0 | zones: [a, b] | ''                     | 300 300 300 300
             1 | zones: [a, b] | ''                     | 200 200 200 600
             2 | zones: [a, b] | ''                     | 350 350 350 150
-            1 | clients: 10   | ''                     | 300 300 300 300
             1 | zone: b       | {stop: n4, at: 2s}     | 400 400 400 0
             3 | zone: a       | {stop: n1, at: 2s}     | 0 400 400 400
             1 | zone: b       | {add-node: {zone: b}, at: 2s} | 0 0 0 600 600
@@ -136,5 +135,11 @@ final class BalancerFleetTest {
         FinishedRun run = run("check-interval: 100ms, panic-threshold: 100%", "zone: a", "{stop: n1, at: 2s}");
 
         assertEquals(List.of(), run.measured().played().facts().facts().during(0, Long.MAX_VALUE), "seed 1");
+    }
+
+    @Test
+    void zoneRoutingWithoutClientsInAZoneIsRejected() {
+        assertNull(BalancerRuns.read(SCENARIO.formatted("zone-min-servers: 1", "clients: 2", ""))
+                .scenario());
     }
 }

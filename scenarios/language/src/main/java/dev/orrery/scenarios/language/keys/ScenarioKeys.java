@@ -520,6 +520,10 @@ public final class ScenarioKeys {
             return;
         }
         UnfitSystem unfit = new UnfitSystem(system, scope);
+        WorkloadSpec workload = values.find(WORKLOAD);
+        if (workload != null) {
+            unfit.checkZones(workload.zones().names(), values.keyAt(SYSTEM));
+        }
         List<String> chosen = values.find(CHECKS);
         if (chosen != null) {
             unfit.checkGuarantees(chosen, values.at(CHECKS));

@@ -11,6 +11,7 @@ import dev.orrery.sim.fault.PlannedFault;
 import dev.orrery.sim.fault.ProcessFault;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 
 /** Problems of scenarios whose question the system, as it is configured, answers in a way that misleads. */
 final class UnfitSystem {
@@ -31,6 +32,22 @@ final class UnfitSystem {
                 scope.problem(ProblemCode.UNFIT_CHECK, place, reason);
                 return;
             }
+        }
+    }
+
+    /** Rejects an option for zones if no client shares a zone with a server. */
+    void checkZones(List<String> ofClients, YamlNode place) {
+        String option = system.hooks().optionForZones(system.options());
+        if (option != null
+                && system.nodes().stream()
+                        .map(SystemSpec.Node::zone)
+                        .filter(Objects::nonNull)
+                        .noneMatch(ofClients::contains)) {
+            scope.problem(
+                    ProblemCode.NEEDS_ANOTHER_KEY,
+                    place,
+                    "'" + option
+                            + "' has no effect, because no client is in a zone with servers: set the zones in 'system.nodes' and 'workload.zones'");
         }
     }
 
