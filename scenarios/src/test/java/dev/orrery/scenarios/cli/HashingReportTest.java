@@ -249,6 +249,15 @@ final class HashingReportTest {
         assertEquals(excess, Double.parseDouble(rows("virtual-nodes", "now.*").get(0)[2]), 0.01);
     }
 
+    @Test
+    void chartOfAChangeWithReplicasMarksTheKeysThatMove() throws IOException {
+        JsonNode report = new JsonMapper()
+                .readTree(balance("-n a,b,c,d --size 20 -r 3 --then a,b,c,d,e --no-ranking --json")
+                        .out());
+
+        assertEquals(report.at("/changes/0/nodes/4/share").asDouble(), arcs("ring-change", "before,.*,true"), 1e-4);
+    }
+
     private double arcs(String chart, String pattern) throws IOException {
         return rows(chart, pattern).stream()
                 .mapToDouble(row -> Double.parseDouble(row[2]) - Double.parseDouble(row[1]))

@@ -30,9 +30,6 @@ record RingPlots(BalanceAnalysis analysis) {
     /** More arcs would be narrower than two pixels, so the chart shows only the start of the ring. */
     private static final int MAX_ARCS = 400;
 
-    /** People can tell about this many colours apart. */
-    private static final int MAX_NAMED = 12;
-
     private static final int MAX_VIRTUAL_NODES = 2048;
 
     /** Draws the arcs, and beside them each node's sum. */
@@ -53,8 +50,7 @@ record RingPlots(BalanceAnalysis analysis) {
             double part = shownPart(arcs);
             return new CirclePlot(
                     "ring",
-                    "The " + noun(space) + ": each node's arcs, and their sum"
-                            + (analysis.current.hasReplicas() ? " (first replicas only)" : ""),
+                    "The " + noun(space) + ": each node's arcs, and their sum" + scope(),
                     List.of(
                             circle(
                                     part == 1 ? "all arcs" : "first " + Format.percent(part) + ", magnified",
@@ -73,7 +69,7 @@ record RingPlots(BalanceAnalysis analysis) {
         WhatIf change = analysis.changes.stream().findFirst().orElse(null);
         HashSpace next =
                 change == null ? null : HashSpace.of(change.placement()).orElse(null);
-        if (old == null || change == null || next == null || change.replicas().keys() == 0) {
+        if (old == null || change == null || next == null || change.movement().keys() == 0) {
             return Optional.empty();
         }
         Placement after = change.placement();
@@ -85,25 +81,32 @@ record RingPlots(BalanceAnalysis analysis) {
         double part = shownPart(had);
         return Optional.of(new CirclePlot(
                 "ring-change",
-                "Arcs whose " + analysis.movedItems() + " move: " + change.name()
+                "Arcs whose keys move" + scope() + ": " + change.name()
                         + (part == 1 ? "" : " (first " + Format.percent(part) + " of the " + noun(old) + ")"),
                 List.of(circle("before", had, part), circle("after", arcs(after, next, before, old), part)),
                 List.of(part, part),
                 named()));
     }
 
+    /** Returns the words for a title that say that an arc shows only one of its nodes. */
+    private String scope() {
+        return analysis.current.hasReplicas() ? " (first replicas only)" : "";
+    }
+
     private static String noun(HashSpace space) {
         return space.isRing() ? "ring" : "table of slots";
     }
 
-    /** Returns the arcs of a placement. An arc has changed if its keys have other nodes in another placement. */
-    private List<Arc> arcs(Placement placement, HashSpace space, Placement other, HashSpace otherSpace) {
+    /** Returns the arcs of a placement. An arc has changed if its keys have another owner in another placement. */
+    private static List<Arc> arcs(Placement placement, HashSpace space, Placement other, HashSpace otherSpace) {
         List<Arc> arcs = new ArrayList<>();
         for (int own = 0, theirs = 0; own < space.size(); ) {
             double end = Math.min(space.end(own), otherSpace.end(theirs));
-            List<String> nodes = names(placement, space.hash(own));
-            List<String> others = names(other, otherSpace.hash(theirs));
-            Arc arc = new Arc(end, nodes.get(0), nodes.size() != others.size() || !nodes.containsAll(others));
+            String owner = placement.owner(space.hash(own)).name();
+            Arc arc = new Arc(
+                    end,
+                    owner,
+                    !owner.equals(other.owner(otherSpace.hash(theirs)).name()));
             Arc last = arcs.isEmpty() ? null : arcs.get(arcs.size() - 1);
             if (last != null && last.owner().equals(arc.owner()) && last.changed() == arc.changed()) {
                 arcs.remove(arcs.size() - 1);
@@ -113,12 +116,6 @@ record RingPlots(BalanceAnalysis analysis) {
             theirs += otherSpace.end(theirs) == end ? 1 : 0;
         }
         return arcs;
-    }
-
-    private List<String> names(Placement placement, long hash) {
-        return analysis.current.replication().nodes(placement, hash).stream()
-                .map(Member::name)
-                .toList();
     }
 
     private static double shownPart(List<Arc> arcs) {
@@ -142,7 +139,7 @@ record RingPlots(BalanceAnalysis analysis) {
         Members nodes = analysis.current.nodes();
         Stream<String> moving = analysis.changes.stream()
                 .limit(1)
-                .flatMap(change -> change.replicas().transfers().stream().limit(1))
+                .flatMap(change -> change.movement().transfers().stream().limit(1))
                 .flatMap(largest -> Stream.of(largest.to(), largest.from()));
         Stream<String> fullest = IntStream.range(0, nodes.size())
                 .boxed()
@@ -157,7 +154,7 @@ record RingPlots(BalanceAnalysis analysis) {
                 .flatMap(names -> names)
                 .distinct()
                 .toList();
-        return all.size() <= MAX_NAMED ? all : all.subList(0, MAX_NAMED / 2);
+        return all.size() <= CirclePlot.MAX_COLOURS ? all : all.subList(0, CirclePlot.MAX_COLOURS / 2);
     }
 
     /** Draws the imbalance of the user's nodes and keys against the number of virtual nodes. */

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,7 +25,13 @@ public record CirclePlot(String name, String title, List<Circle> circles, List<D
     /** The height of the area with the circles, in pixels. */
     public static final double HEIGHT = 290;
 
-    private static final double FULL = 360;
+    /** Colours as {@code 0xRRGGBB} that differ on light and dark backgrounds. Evenly spaced colours would give several greens. */
+    private static final List<Integer> COLOURS = List.of(
+            0x2f7ed8, 0xf28e2b, 0x2e9e4f, 0x9a5fd0, 0xd62f3a, 0x4fd0e0, 0xe8d430, 0x8c5a3c, 0xff9dc6, 0x3d47a8,
+            0xb5179e, 0x0f7480);
+
+    /** The number of owners that get different colours. */
+    public static final int MAX_COLOURS = COLOURS.size();
 
     /** The natural order of owners, with n2 before n10. */
     public static final Comparator<String> BY_NUMBER =
@@ -57,7 +62,7 @@ public record CirclePlot(String name, String title, List<Circle> circles, List<D
 
     /** Returns the sectors in drawing order. If any arc changes its owner, the other arcs are faded. */
     public List<Sector> sectors(double width) {
-        SortedMap<String, Double> hues = hues();
+        SortedMap<String, Integer> colours = colours();
         double outer = Math.min(HEIGHT / 2 - 15, 0.45 * width / circles.size());
         double unchanged = isChanged() ? 0.35 : 1;
         List<Sector> sectors = new ArrayList<>();
@@ -67,11 +72,11 @@ public record CirclePlot(String name, String title, List<Circle> circles, List<D
                 String tooltip = arc.owner() + ": " + Format.number(100 * parts.get(i) * (arc.to() - from))
                         + " % of the ring" + (arc.changed() ? ", moves" : "");
                 double opacity = arc.changed() ? 1 : unchanged;
-                Double hue = hues.get(arc.owner());
+                Integer colour = colours.get(arc.owner());
                 // Two shades keep neighbours apart.
-                Style tint = hue == null
+                Style tint = colour == null
                         ? Style.Area.plain(Hue.GRAY, opacity * (sectors.size() % 2 == 0 ? 0.3 : 0.55))
-                        : new Style.Tint(hue, opacity);
+                        : new Style.Tint(colour, opacity);
                 sectors.add(new Sector(centre(i, width), outer, 0.7 * outer, from, arc.to(), tint, tooltip));
                 if (arc.changed()) {
                     sectors.add(
@@ -95,26 +100,24 @@ public record CirclePlot(String name, String title, List<Circle> circles, List<D
         return circles.stream().flatMap(circle -> circle.arcs().stream()).anyMatch(Arc::changed);
     }
 
-    /** Returns the hue of each owner in degrees, evenly spaced. */
-    private SortedMap<String, Double> hues() {
-        SortedMap<String, Double> hues = new TreeMap<>(BY_NUMBER);
-        (named.isEmpty() ? owners() : named).forEach(owner -> hues.put(owner, 0.0));
-        double hue = 200;
-        for (Map.Entry<String, Double> owner : hues.entrySet()) {
-            owner.setValue(hue % FULL);
-            hue += FULL / hues.size();
-        }
-        return hues;
+    /** Returns the colour of each owner. */
+    private SortedMap<String, Integer> colours() {
+        SortedMap<String, Integer> colours = new TreeMap<>(BY_NUMBER);
+        (named.isEmpty() ? owners() : named)
+                .stream()
+                        .sorted(BY_NUMBER)
+                        .forEachOrdered(owner -> colours.put(owner, COLOURS.get(colours.size() % MAX_COLOURS)));
+        return colours;
     }
 
     @Override
     public List<LegendEntry> legend() {
         List<LegendEntry> legend = new ArrayList<>();
-        SortedMap<String, Double> hues = hues();
+        SortedMap<String, Integer> colours = colours();
         List<String> owners = owners();
-        hues.keySet().retainAll(owners);
-        hues.forEach((owner, hue) -> legend.add(new LegendEntry(owner, new Style.Tint(hue, 1))));
-        if (hues.size() < owners.size()) {
+        colours.keySet().retainAll(owners);
+        colours.forEach((owner, colour) -> legend.add(new LegendEntry(owner, new Style.Tint(colour, 1))));
+        if (colours.size() < owners.size()) {
             legend.add(new LegendEntry("other nodes", Style.Area.plain(Hue.GRAY, 0.4)));
         }
         if (isChanged()) {

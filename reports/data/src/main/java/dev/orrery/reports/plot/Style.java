@@ -24,24 +24,12 @@ public sealed interface Style {
     record Pen(Hue hue, Dashes dashes, Mark mark) implements Style {}
 
     /**
-     * A fill from the colour wheel, for charts with more series than there are named colours.
+     * A fill in a fixed colour, for charts with more series than there are named colours.
      *
-     * @param degrees the hue, from 0 to 360
+     * @param rgb the colour as {@code 0xRRGGBB}
      * @param opacity from 0 to 1
      */
-    record Tint(double degrees, double opacity) implements Style {
-        /** Returns the colour as {@code 0xRRGGBB}. It is readable on light and dark backgrounds. */
-        public int rgb() {
-            return channel(0) << 16 | channel(8) << 8 | channel(4);
-        }
-
-        /** Converts from the HSL model, with a saturation of 52 % and a lightness of 56 %. */
-        private int channel(int offset) {
-            double sector = (offset + degrees / 30) % 12;
-            double level = Math.max(-1, Math.min(1, Math.min(sector - 3, 9 - sector)));
-            return (int) Math.round(255 * (0.56 - 0.52 * 0.44 * level));
-        }
-    }
+    record Tint(int rgb, double opacity) implements Style {}
 
     /** The fill of an area. All textures except {@link #PLAIN} have an outline. */
     enum Texture {
