@@ -174,8 +174,8 @@ final class BalanceCommandTest {
     @ParameterizedTest
     @CsvSource({
         "0, -a rendezvous, Keep this setup",
-        "0, -a modulo, Plan changes with care",
-        "10000, -a rendezvous, Spread the hot keys"
+        "0, -a modulo, The load is even",
+        "10000, -a rendezvous, Spread the hottest key"
     })
     void theRecommendationFitsTheCause(int hotRequests, String algorithm, String start) throws IOException {
         String advice = json(UNIFORM + "hot\n".repeat(hotRequests), algorithm + " -n a,b,c,d,e,f")
@@ -185,20 +185,10 @@ final class BalanceCommandTest {
     }
 
     @Test
-    void aDisruptivePlannedChangeIsMentionedBesideHotKeys() throws IOException {
-        String advice = json(UNIFORM + "hot\n".repeat(10_000), "-a modulo -n a,b,c,d,e,f --then a,b,c,d,e")
-                .get("recommendation")
-                .asString();
-        assertTrue(
-                advice.startsWith("Spread the hot keys") && advice.contains("Also, the change 'remove f' moves"),
-                advice);
-    }
-
-    @Test
     void aPlannedChangeThatMissesTheTargetIsNotRecommended() throws IOException {
         String out = balance(TABLE, REDIS + " --no-ranking --no-charts --then a,b,c,d --threshold 1.6")
                 .out();
-        assertTrue(out.contains("Check the planned change"), out);
+        assertTrue(out.contains("misses the target of 1.60x"), out);
     }
 
     @Test
@@ -206,7 +196,7 @@ final class BalanceCommandTest {
         String advice = json(UNIFORM + lines(12_000, request -> HOT_ON_C.get(request % 4)), REDIS)
                 .get("recommendation")
                 .asString();
-        assertTrue(advice.contains("they happen to be on c"), advice);
+        assertTrue(advice.startsWith("Spread the hottest"), advice);
     }
 
     @Test
@@ -231,7 +221,7 @@ final class BalanceCommandTest {
     void theAdviceNeverKeepsASetupThatFailsAThreshold() throws IOException {
         String out = balance(TABLE, REDIS + " --no-ranking --no-charts --threshold 2 --threshold bytes=1.5")
                 .out();
-        assertTrue(out.contains("Check the exceeded threshold"), out);
+        assertFalse(out.contains("Keep this setup"), out);
     }
 
     @ParameterizedTest

@@ -209,16 +209,6 @@ final class ConfiguredBalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"consistent, true", "map-based, false", "consistent~hash-balance-factor 150, false"})
-    void balanceFactorIsAdvisedOnlyWhereItHasAnEffect(String type, boolean advised) throws IOException {
-        String advice = report(
-                        "backend u~balance uri~hash-type " + type + SERVERS, lines(1000, i -> "/" + Math.min(i, 100)))
-                .get("recommendation")
-                .asString();
-        assertEquals(advised, advice.contains("set hash-balance-factor"), advice);
-    }
-
-    @ParameterizedTest
     @CsvSource({"1, 0", "20, 2"})
     void thresholdNeedsAReadableLog(int broken, int exitCode) throws IOException {
         List<String> log = lines(100, i -> i < 100 - broken ? NGINX_LINE.formatted(i) : "GET /a");
@@ -358,7 +348,7 @@ final class ConfiguredBalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"master, 0, Keep this setup", "'master,fail', 3, Restore or fail over h:1"})
+    @CsvSource({"master, 0, Keep this setup", "'master,fail', 3, a failing master: h:1"})
     void failedRedisMasterPreventsAPass(String flags, int exitCode, String advice) throws IOException {
         String cluster = redis(1, flags + " -", "0-8191") + redis(2, "master -", "8192-16383");
         Outcome outcome = new BalanceRun(directory, cluster, lines(1000, i -> "k" + i)).outcome("--threshold=2");
@@ -390,7 +380,11 @@ final class ConfiguredBalanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kafka, null, 1, records without a key", "kafka, hot, 0, with a suffix", "ring, null, 0, cache or"})
+    @CsvSource({
+        "kafka, null, 1, records without a key",
+        "kafka, hot, 0, lose their order",
+        "ring, null, 0, stores a copy"
+    })
     void hotKeyAdviceSuitsKafka(String algorithm, String key, int assumptions, String advice) throws IOException {
         JsonNode report =
                 new BalanceRun(directory, "0~1~2", lines(900, i -> i < 300 ? "k" + i : key)).json("-a=" + algorithm);

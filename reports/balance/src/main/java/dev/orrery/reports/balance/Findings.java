@@ -7,6 +7,7 @@ import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.reports.balance.BalanceAnalysis.WhatIf;
 import dev.orrery.reports.keys.KeyCounts;
 import dev.orrery.reports.nodes.BalancerSettings;
+import dev.orrery.reports.nodes.ProxyRules;
 import dev.orrery.reports.text.Format;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -149,7 +150,8 @@ record Findings(BalanceAnalysis analysis) {
                         + (analysis.unprotected.size() == 1
                                 ? ""
                                 : " The same applies to " + Format.count(analysis.unprotected.size() - 1, "more node")
-                                        + ".")));
+                                        + ".")
+                        + causeOfLoss(node)));
         for (boolean isNode : List.of(true, false)) {
             Optional<WhatIf> worst = analysis.failures.stream()
                     .filter(failure -> (analysis.current.nodes().indexOf(failure.name()) >= 0) == isNode)
@@ -167,5 +169,15 @@ record Findings(BalanceAnalysis analysis) {
         analysis.untriedFailures.forEach(
                 reason -> lines.add(Character.toUpperCase(reason.charAt(0)) + reason.substring(1) + "."));
         return lines;
+    }
+
+    /** Returns a sentence, after a space, on why the balancer keeps sending requests to a failed server. */
+    private String causeOfLoss(String node) {
+        if (analysis.input.rules().failover(node) == ProxyRules.Failover.DETECTED) {
+            return "";
+        }
+        return analysis.input.algorithm() == Algorithm.HAPROXY
+                ? " Without 'check', HAProxy does not detect the failure."
+                : " With max_fails=0 and no retries, nginx does not detect the failure.";
     }
 }

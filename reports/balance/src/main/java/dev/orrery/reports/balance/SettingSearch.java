@@ -129,7 +129,8 @@ record SettingSearch(BalanceAnalysis analysis, Goals goals, String load) {
 
     /** Returns bounded loads if they meet the goals. They limit the keys of a node, so they may not bound its requests. */
     Optional<Change> boundedLoads() {
-        if (analysis.input.algorithm() == analysis.input.group().product()
+        if (analysis.isKeyless
+                || analysis.input.algorithm() == analysis.input.group().product()
                 || analysis.current.hasReplicas()
                 || analysis.hasGroups()) {
             return Optional.empty();
@@ -140,7 +141,7 @@ record SettingSearch(BalanceAnalysis analysis, Goals goals, String load) {
         return IntStream.of(percent, percent - 1, percent / 2, 1)
                 .filter(size -> size > 0)
                 .mapToObj(size -> new Change(
-                        "bounded loads (--algorithm bounded --size " + size + ")",
+                        "If these are all your keys, use bounded loads (--algorithm bounded --size " + size + ")",
                         Ranking.withSameKeys(analysis.current, analysis.input, Algorithm.BOUNDED.place(nodes, size))))
                 .filter(change ->
                         Goals.value(change.result.loads(), load) <= goals.limit(load) && goals.areMetBy(change.result))
@@ -165,7 +166,11 @@ record SettingSearch(BalanceAnalysis analysis, Goals goals, String load) {
     }
 
     boolean halvesExcess(Assignment tried) {
-        return Goals.value(tried.loads(), load) - 1 < (analysis.load(load).maxOverMean() - 1) / 2;
+        return halvesExcess(Goals.value(tried.loads(), load));
+    }
+
+    boolean halvesExcess(double maxOverMean) {
+        return maxOverMean - 1 < (analysis.load(load).maxOverMean() - 1) / 2;
     }
 
     /** Tries murmur, because twemproxy's default function gives similar keys similar hashes. */
