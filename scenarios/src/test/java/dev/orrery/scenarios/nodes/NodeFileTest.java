@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.input.UnreadableFileException;
 import dev.orrery.reports.nodes.NodeFile;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node files are read correctly or rejected. In the tables, ~ is a line break. */
 final class NodeFileTest {
@@ -100,6 +102,9 @@ final class NodeFileTest {
             backend u~server a x:80 id 1~server b y:80 id 1 | 3 | two servers have the ID 1
             name\tweight~a\t500~b\t1,000                 | 3 | 1,000
             name;weight~a;1.000~b;0,5                    | 2 | 1.000
+            name,weight~a,1~b,about 1.5                  | 3 | 'about 1.5'
+            name,weight~a,1~b,1~Total,3                  | 4 | sum of the weights
+            a@east 2~b@west 1                            | 1 | name=weight@zone
             a:11211:1~b:11211                            | 2 | write host:port:weight
             static_resources:~  clusters: []             | 1 | add --algorithm envoy
             Datacenter: east~====                        | 1 | nodetool
@@ -107,6 +112,28 @@ final class NodeFileTest {
     void errorNamesItsLineAndCause(String text, int line, String cause) {
         assertContains("nodes:" + line + ":", assertThrows(UnreadableFileException.class, () -> read(text, "")));
         assertContains(cause, assertThrows(UnreadableFileException.class, () -> read(text, "")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "name,weight,zone~a,1,US East~b,2,US West~Total,3,",
+                "name,weight,zone~a,,US East~b,2,US West~Grand total,,",
+                "```csv~name,weight,zone~a,1,US East~b,2,US West~```",
+                "```~| name | weight | zone |~|---|---|---|~| a | 1 | US East |~| b | 2 | US West |~```",
+                "```~a@US East~b = 2@US West~Total 3~```"
+            })
+    void totalsAndFencesAreNotNodes(String text) throws Exception {
+        assertEquals(
+                List.of(new Member("a", 1, "US East"), new Member("b", 2, "US West")),
+                read(text, "").placement().members().given());
+    }
+
+    @Test
+    void cellMayContainTheSeparatorsOfAList() throws Exception {
+        assertEquals(
+                List.of(new Member("app@a", 1, ""), new Member("app@b", 2, "")),
+                read("name,weight~app@a,1~app@b,2", "").placement().members().given());
     }
 
     @Test

@@ -2,11 +2,14 @@ package dev.orrery.reports.nodes;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Detects the format of a node file and selects one of its upstreams, backends or pools. */
 public final class NodeFile {
+    private static final Pattern MARKDOWN_FENCE = Pattern.compile("(?m)^\\h*(```|~~~)[`~]*\\w*\\h*$");
+
     private NodeFile() {}
 
     /**
@@ -18,8 +21,9 @@ public final class NodeFile {
      * @throws IllegalArgumentException if the file has no nodes, or the choice is unclear
      */
     public static NodeGroup read(String text, @Nullable String wanted, String preferred) {
-        // Text that is copied from a web page often has no-break spaces.
-        List<NodeGroup> groups = groups(text.replace('\u00a0', ' '));
+        // Text that is copied from a web page often has no-break spaces, or the fences of a code block.
+        List<NodeGroup> groups =
+                groups(MARKDOWN_FENCE.matcher(text.replace('\u00a0', ' ')).replaceAll(""));
         NodeGroup group = select(groups, wanted, preferred);
         if (group.error != null) {
             throw group.error;
@@ -64,7 +68,7 @@ public final class NodeFile {
                                 + " on these nodes, list them as address@rack, one per line");
             }
         }
-        return List.of(PlainList.read(Objects.requireNonNullElse(NodeTable.lines(text), lines)));
+        return List.of(Objects.requireNonNullElseGet(NodeTable.read(text), () -> PlainList.read(lines)));
     }
 
     private static NodeGroup select(List<NodeGroup> groups, @Nullable String wanted, String preferred) {

@@ -18,8 +18,8 @@ final class NodeTable {
 
     private NodeTable() {}
 
-    /** Returns each row as a line of a {@link PlainList}, or null if the text has no header with a column of names. */
-    static @Nullable List<Line> lines(String text) {
+    /** Returns the nodes, or null if the text has no header with a column of names. */
+    static @Nullable NodeGroup read(String text) {
         SmallTable table;
         try {
             table = SmallTable.read(text, NAME.asMatchPredicate());
@@ -53,17 +53,16 @@ final class NodeTable {
         char separator = table.layout().delimiter().separator();
         boolean hasDecimalCommas =
                 table.rows().stream().anyMatch(row -> Cells.provesDecimalCommas(row.cell(weight), separator));
-        return table.rows().stream()
-                .map(row -> line(
-                        row,
-                        header.cells().size(),
-                        row.cell(name),
-                        weight(row, weight, hasDecimalCommas),
-                        row.cell(zone)))
-                .toList();
+        ListedNodes nodes = new ListedNodes();
+        for (Row row : table.rows()) {
+            nodes.add(
+                    checked(row, header.cells().size(), row.cell(name)),
+                    new ListedNodes.Entry(row.cell(name), weight(row, weight, hasDecimalCommas), row.cell(zone)));
+        }
+        return nodes.group();
     }
 
-    private static String weight(Row row, int column, boolean hasDecimalCommas) {
+    private static @Nullable String weight(Row row, int column, boolean hasDecimalCommas) {
         String cell = row.cell(column);
         if (Cells.MAYBE_GROUPED.matcher(cell).matches() && cell.contains(hasDecimalCommas ? "." : ",")) {
             throw new NodeFileException(
@@ -71,15 +70,19 @@ final class NodeTable {
                     "the weight " + cell + " may have a thousands separator: write all weights with a decimal point"
                             + " and without thousands separators");
         }
-        return cell.isEmpty() ? "1" : cell.replace(',', '.');
+        return cell.isEmpty() ? null : cell.replaceFirst("^(\\d*),(\\d+)$", "$1.$2");
     }
 
-    private static Line line(Row row, int width, String name, String weight, String zone) {
-        if (row.cells().size() > width || name.isEmpty() || name.contains(" ")) {
-            throw new NodeFileException(
-                    row.line(), "this row must have a name without spaces, and at most " + width + " cells");
+    /** Returns the line of a row, after checking the row's shape. */
+    private static Line checked(Row row, int width, String name) {
+        Line line = new Line(row.line(), String.join(" ", row.cells()));
+        if (line.hasTemplate() || name.startsWith("$")) {
+            throw line.unfilled();
         }
-        return new Line(row.line(), name + "=" + weight + (zone.isEmpty() ? "" : "@" + zone));
+        if (row.cells().size() > width || name.isEmpty() || (name.contains(" ") && !ListedNodes.isTotal(name))) {
+            throw line.error("this row must have a name without spaces, and at most " + width + " cells");
+        }
+        return line;
     }
 
     private static int column(Row header, Pattern name) {

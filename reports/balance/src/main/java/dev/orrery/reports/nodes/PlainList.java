@@ -1,9 +1,6 @@
 package dev.orrery.reports.nodes;
 
-import dev.orrery.algorithms.hashing.Member;
 import dev.orrery.algorithms.hashing.Members;
-import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -14,17 +11,19 @@ import java.util.stream.IntStream;
  * also follow a space, as in the server lists of libketama.
  */
 public final class PlainList {
-    private static final int MAX_PARTITIONS = 1_000_000;
+    private static final int MAX_COUNT = 1_000_000;
     private static final String NUMBER = "\\d+(\\.\\d+)?";
     private static final String ADDRESS = "(\\S+:\\d+|\\d+(\\.\\d+){3})([=@]\\S+)?";
-    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Z}\\p{Cf}]");
+
+    /** A name, and the space or equals sign before its weight. A space in a zone is part of the zone. */
+    private static final Pattern BEFORE_WEIGHT = Pattern.compile("^([^\\s=@]+)(\\s*=\\s*|\\s+)");
 
     private PlainList() {}
 
     /**
-     * Reads the value of an option, with commas between the nodes.
+     * Reads the value of an option, with commas between the nodes. A single number is a count of nodes.
      *
-     * @param partitions whether a single number is a count of partitions
+     * @param partitions whether the nodes are Kafka's partitions, whose real names are numbers
      * @param twemproxy whether {@code host:port:weight} is expected
      * @throws IllegalArgumentException if a node is invalid
      */
@@ -34,11 +33,13 @@ public final class PlainList {
                 ? List.of()
                 : Arrays.stream(text.split(",", -1)).map(String::strip).toList();
         List<Line> lines = items.stream().map(item -> new Line(1, item)).toList();
-        if (text.matches("\\d+") && partitions) {
-            int count = lines.get(0).integer("the number of partitions", text, 1, MAX_PARTITIONS);
+        if (isCount(text)) {
+            int count = lines.getFirst()
+                    .integer(partitions ? "the number of partitions" : "the number of nodes", text, 1, MAX_COUNT);
             items = IntStream.range(0, count).mapToObj(Integer::toString).toList();
-        } else if (text.matches("\\d+")) {
-            group.ambiguities.add(notACount(text));
+            if (!partitions) {
+                group.remarks.add("numbered from 0; your real names may place the keys differently");
+            }
         } else if (TwemproxyConfig.isServerList(lines)) {
             if (twemproxy) {
                 NodeGroup pool = TwemproxyConfig.serverList(lines);
@@ -53,69 +54,40 @@ public final class PlainList {
         } else if (items.size() == 1 && !text.contains("=") && text.matches(".*\\S[\\s;]+\\S.*")) {
             group.ambiguities.add("this is read as one node. Separate the nodes with commas, as in --nodes a,b,c");
         }
-        group.listed = Members.of(0, items.stream().map(PlainList::member).toList());
+        group.listed =
+                Members.of(0, items.stream().map(item -> entry(item).member()).toList());
         return group;
     }
 
-    private static String notACount(String number) {
-        return "this is one node named " + number + ", not a number of nodes. List the nodes by name, as in"
-                + " --nodes a,b,c, or write " + number + "=1 for one node with that name and a weight of 1";
-    }
-
-    /** Reads the value of an option that looks like a file name but lacks the {@code @}. */
-    public static NodeGroup fileName(String text) {
-        NodeGroup group = inline(text, false, false);
-        group.ambiguities.add("this is one node named " + text + ". To read the file, write @" + text
-                + " after --nodes or --then; for this one node, write " + text + "=1");
-        return group;
+    /** Returns whether the value of an option is a number of nodes. */
+    public static boolean isCount(String text) {
+        return text.matches("\\d+");
     }
 
     static NodeGroup read(List<Line> lines) {
-        NodeGroup group = new NodeGroup(null, "a list", "");
+        ListedNodes nodes = new ListedNodes();
         boolean commas = hasCommaList(lines);
-        if (commas) {
-            group.remarks.add("separated by commas");
-        }
-        List<Member> members = new ArrayList<>();
         for (Line line : lines) {
             if (line.hasTemplate() || line.startsWithTemplate()) {
                 throw line.unfilled();
             }
             for (String item : commas ? items(line) : List.of(line.text().replaceFirst("^-\\s+", ""))) {
-                Member member;
-                try {
-                    member = member(item.replaceFirst("\\s+", "="));
-                } catch (IllegalArgumentException invalid) {
-                    throw line.error(String.valueOf(invalid.getMessage()));
+                if (item.matches("[^\\s=]+@.*\\s" + NUMBER)) {
+                    throw line.error("the last number may be a weight or a part of the zone: write name=weight@zone");
                 }
-                group.claim(line, member.name());
-                if (group.ambiguities.isEmpty() && isSuspect(member.name(), members.isEmpty())) {
-                    group.ambiguities.add("line " + line.number() + " is read as one node named '" + member.name()
-                            + "', but it looks like a header, a table row or a list. Write one name or name=weight per line, or"
-                            + " list the nodes as in --nodes a,b,c");
-                }
-                if (group.ambiguities.isEmpty()
-                        && INVISIBLE.matcher(member.name()).find()) {
-                    group.ambiguities.add("the name on line " + line.number()
-                            + " contains an invisible character, which changes its hash. Delete that character, or list the"
-                            + " nodes as in --nodes a,b,c");
-                }
-                members.add(member);
+                nodes.add(line, entry(BEFORE_WEIGHT.matcher(item).replaceFirst("$1=")));
             }
         }
-        if (lines.size() == 1 && lines.get(0).text().matches("\\d+")) {
-            group.ambiguities.add(notACount(lines.get(0).text()));
+        NodeGroup group = nodes.group();
+        if (commas) {
+            group.remarks.add("separated by commas");
         }
-        if (members.isEmpty()) {
-            throw new IllegalArgumentException("this file has no nodes: write one name or name=weight per line");
+        String first = lines.getFirst().text();
+        if (lines.size() == 1 && isCount(first)) {
+            group.ambiguities.add("this file is read as one node named " + first + ". For that many nodes, write"
+                    + " --nodes " + first + ". For one node with that name, write " + first + "=1");
         }
-        group.listed = Members.of(0, members);
         return group;
-    }
-
-    private static boolean isSuspect(String name, boolean first) {
-        return name.matches("'.*|.*[,;\"|].*")
-                || (first && NodeTable.NAME.matcher(name).matches());
     }
 
     /** Returns whether commas separate nodes, as opposed to the columns of a table. */
@@ -140,25 +112,12 @@ public final class PlainList {
     }
 
     /** Reads one node. A name may contain = and @ too; only the last ones are separators. */
-    private static Member member(String text) {
+    private static ListedNodes.Entry entry(String text) {
         int at = text.lastIndexOf('@');
         String zone = at < 0 ? "" : text.substring(at + 1);
         String rest = at < 0 ? text : text.substring(0, at);
         int equals = rest.lastIndexOf('=');
         String name = equals < 0 ? rest : rest.substring(0, equals);
-        if (name.isEmpty() || name.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not a node: write name, name=weight or name=weight@zone");
-        }
-        return new Member(name, equals < 0 ? 1 : weight(name, rest.substring(equals + 1)), zone);
-    }
-
-    private static double weight(String name, String text) {
-        try {
-            return new BigDecimal(text).doubleValue();
-        } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException(
-                    "the weight of " + name + " must be a number, not '" + text + "'", noNumber);
-        }
+        return new ListedNodes.Entry(name, equals < 0 ? null : rest.substring(equals + 1), zone);
     }
 }
