@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.scenarios.invocation.UsageException;
+import dev.orrery.scenarios.output.FolderException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The options that {@code place} and {@code balance} share. */
 final class PlacementOptionsTest {
@@ -58,10 +62,29 @@ final class PlacementOptionsTest {
     }
 
     @ParameterizedTest
+    @EnumSource(Algorithm.class)
+    void numberIsACountOfNodes(Algorithm algorithm) throws Exception {
+        ChosenPlacement chosen = Chosen.by("-n 6 -a " + algorithm, true);
+        assertEquals(6, chosen.placement().members().size());
+    }
+
+    @Test
+    void existingFilesAreReadWithoutAnAtSign(@TempDir Path directory) throws Exception {
+        Path nodes = Files.writeString(directory.resolve("pool"), "a\nb\n");
+        Path then = Files.writeString(directory.resolve("new"), "a\nb\nc\n");
+        ChosenPlacement chosen = Chosen.by("-n " + nodes + " --then " + then, true);
+        assertEquals(2, chosen.placement().members().size());
+        assertEquals(3, requireNonNull(chosen.then()).members().size());
+    }
+
+    @Test
+    void missingFileIsNotANode() {
+        assertThrows(FolderException.class, () -> Chosen.by("-n missing.conf", false));
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            -n 12                      | not a number of nodes
-            -n a --then 12             | not a number of nodes
-            -n upstream.conf           | write @upstream.conf
+            -n a --then 12             | give --nodes a number too
             -n a;b;c                   | Separate the nodes with commas
             -n a:11211:1,b:11211:4     | Add --algorithm twemproxy
             """)

@@ -23,7 +23,8 @@ final class ProxyRulesTest {
             """)
     void nginxRewriteIsAWarningOnlyIfItChangesTheKey(String key, String directive, int warnings) {
         String text = "upstream u { hash %s consistent; server a; } server { location / { proxy_pass http://u; } %s }";
-        assertEquals(warnings, read(text.formatted(key, directive)).warnings(false).size());
+        assertEquals(
+                warnings, read(text.formatted(key, directive)).warnings(false).size());
     }
 
     @ParameterizedTest

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code orrery balance}: writes a load-balance report for the user's nodes and keys. */
 @Command(
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
                     + " removed or fail, and ranks the hashing algorithms for this input. It is written as HTML, charts and"
                     + " CSV. The key of an access log is the URL, and the key of a table is its column 'key', unless --field or"
                     + " the balancer's configuration says otherwise. Without --keys, the report shows each node's share of the hash space."
+                    + " Without --nodes, it shows the logged load of the servers that the log names."
         },
         exitCodeList = {
             " 0:the report was written, and no threshold is exceeded",
@@ -51,15 +53,19 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "%nExamples:%n",
+            "  orrery balance access.log",
             "  orrery balance --nodes a,b,c",
-            "  orrery balance --nodes \"@upstream.conf\" --keys access.log",
-            "  orrery balance --nodes \"@nginx.conf\" --keys access.log --simulate",
-            "  orrery balance --nodes \"@nginx.conf\" --keys access.log --cache-size 64MiB",
-            "  orrery balance -n \"@upstream.conf\" -k access.log.gz --then \"@upstream-new.conf\"",
+            "  orrery balance --nodes upstream.conf --keys access.log",
+            "  orrery balance --nodes nginx.conf --keys access.log --simulate",
+            "  orrery balance --nodes nginx.conf --keys access.log --cache-size 64MiB",
+            "  orrery balance -n upstream.conf -k access.log.gz --then upstream-new.conf",
             "  orrery balance -a ketama -n a,b,c=2 -k trace.csv --field user_id",
-            "  orrery balance -n \"@cluster-nodes.txt\" -k keys.txt --threshold 1.25"
+            "  orrery balance -n cluster-nodes.txt -k keys.txt --threshold 1.25"
         })
 final class BalanceCommand extends Subcommand {
+
+    @Parameters(paramLabel = "FILE", arity = "0..1", description = "The key file or access log, as for --keys.")
+    private @Nullable String file;
 
     @Mixin
     private PlacementOptions placementOptions = new PlacementOptions();
@@ -166,8 +172,22 @@ final class BalanceCommand extends Subcommand {
                 result.subject() + " " + result.limit().threshold().bound(), result.verdict(), text, text, text);
     }
 
+    /** Takes the nodes from the options, or else from the log. */
+    private ChosenPlacement placement() throws FolderException, UnreadableFileException {
+        if (placementOptions.hasNodes() || !keyOptions.hasFile()) {
+            return placementOptions.resolve(true, simulationOptions.isEnabled());
+        }
+        if (simulationOptions.isEnabled() || cacheSize != null) {
+            throw PlacementOptions.needsNodes(simulationOptions.isEnabled() ? "--simulate" : "--cache-size");
+        }
+        return placementOptions.resolveFrom(keyOptions.file(), logFormat.options());
+    }
+
     private BalanceReport report(CommandOutput output) throws FolderException, UnreadableFileException {
         List<LoadLimit> limits = thresholds.stream().map(LoadLimit::parse).toList();
+        if (file != null) {
+            keyOptions.useFile(file);
+        }
         if (!keyOptions.hasFile()
                 && (simulationOptions.isEnabled()
                         || keyOptions.field() != null
@@ -178,7 +198,7 @@ final class BalanceCommand extends Subcommand {
             throw new IllegalArgumentException(
                     "these options need --keys: a file of keys or requests, or - for standard input");
         }
-        ChosenPlacement chosen = placementOptions.resolve(true, simulationOptions.isEnabled());
+        ChosenPlacement chosen = placement();
         SimulationInput simulated = simulationOptions.input(chosen);
         CacheReplay caches = cacheSize == null ? null : new CacheReplay(cacheSize);
         BalanceRequest request = new BalanceRequest(chosen, keyOptions.replication(chosen), limits, simulated, caches);

@@ -4,6 +4,8 @@ import dev.orrery.algorithms.hashing.Algorithm;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
 import dev.orrery.reports.input.TextDecoder;
 import dev.orrery.reports.input.UnreadableFileException;
+import dev.orrery.reports.log.LogOptions;
+import dev.orrery.reports.nodes.LoggedNodes;
 import dev.orrery.reports.nodes.NodeFile;
 import dev.orrery.reports.nodes.NodeFileException;
 import dev.orrery.reports.nodes.NodeGroup;
@@ -15,10 +17,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the value of {@code --nodes} or {@code --then}: a list of nodes, or {@code @} and the name of a file. */
+/** Reads the value of {@code --nodes} or {@code --then}: a list of nodes, a number of nodes, or a file. */
 public final class NodeList {
     private static final String FILE = "@";
     private static final int MAX_MEGABYTES = 32;
@@ -40,12 +43,10 @@ public final class NodeList {
     public static NodeGroup read(
             String text, @Nullable NamedAlgorithm algorithm, @Nullable String upstream, String preferred)
             throws FolderException, UnreadableFileException {
-        if (!text.startsWith(FILE)) {
-            return looksLikeFile(text)
-                    ? PlainList.fileName(text)
-                    : PlainList.inline(text, algorithm == Algorithm.KAFKA, algorithm == Algorithm.TWEMPROXY);
+        String name = fileName(text);
+        if (name == null) {
+            return PlainList.inline(text, algorithm == Algorithm.KAFKA, algorithm == Algorithm.TWEMPROXY);
         }
-        String name = text.substring(1);
         String content = content(name);
         try {
             return NodeFile.read(content, upstream, preferred);
@@ -58,12 +59,33 @@ public final class NodeList {
 
     /** Returns the name of the file, or else the name of the option, to start a message with. */
     static String origin(String option, String text) {
-        return text.startsWith(FILE) ? text.substring(1) : option;
+        return Objects.requireNonNullElse(fileName(text), option);
     }
 
-    private static boolean looksLikeFile(String text) {
-        return text.matches("[^,=]+\\.(txt|conf|cfg|ya?ml|csv|list)")
-                || (!text.contains(",") && new File(text).isFile());
+    /** Returns the file that a value names, or null if it is a list or a count. A mistyped file name must not become a node. */
+    private static @Nullable String fileName(String text) {
+        if (text.startsWith(FILE)) {
+            return text.substring(1);
+        }
+        boolean exists = !text.contains(",") && !PlainList.isCount(text) && new File(text).isFile();
+        return exists || text.matches("[^,=]+\\.(txt|conf|cfg|ya?ml|csv|list)") ? text : null;
+    }
+
+    /** Reads the servers that a log names. The log is read again for its requests, so it cannot be a pipe. */
+    static NodeGroup logged(KeyFile log, LogOptions options, @Nullable String backend)
+            throws FolderException, UnreadableFileException {
+        Path path = log.path();
+        if (path == null || (Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path))) {
+            throw new IllegalArgumentException(
+                    "the servers cannot be taken from a pipe: add --nodes, or save the log to a file");
+        }
+        try (InputStream in = log.open()) {
+            return LoggedNodes.read(in, options, backend);
+        } catch (IOException failed) {
+            throw log.unreadable(failed);
+        } catch (IllegalArgumentException invalid) {
+            throw new IllegalArgumentException(log.name() + ": " + invalid.getMessage(), invalid);
+        }
     }
 
     private static String content(String name) throws FolderException {

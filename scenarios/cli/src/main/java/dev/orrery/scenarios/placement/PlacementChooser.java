@@ -9,9 +9,11 @@ import dev.orrery.algorithms.hashing.RedisSlots;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.balance.PoolConfig;
 import dev.orrery.reports.input.UnreadableFileException;
+import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.nodes.BalancerSettings;
 import dev.orrery.reports.nodes.Caveat;
 import dev.orrery.reports.nodes.NodeGroup;
+import dev.orrery.reports.nodes.PlainList;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.language.UnknownWord;
 import dev.orrery.scenarios.output.FolderException;
@@ -112,6 +114,10 @@ public final class PlacementChooser {
         Choice first = first(NodeList.origin("--nodes", nodes), group);
         Placement changed = null;
         if (then != null) {
+            if (PlainList.isCount(then) && group.members().indexOf("0") < 0) {
+                ambiguities.add("--then " + then + " replaces all nodes by numbered nodes. List the planned nodes by"
+                        + " name, or give --nodes a number too");
+            }
             NodeGroup next = NodeList.read(then, first.algorithm(), null, group.name());
             changed = next(first, group, NodeList.origin("--then", then), next);
         }
@@ -119,6 +125,14 @@ public final class PlacementChooser {
             throw new UsageException(ambiguities.get(0));
         }
         return result(first, group, changed);
+    }
+
+    /** Takes the nodes for a report from the servers of a log. */
+    public ChosenPlacement chooseLogged(KeyFile log, LogOptions options, @Nullable String backend)
+            throws FolderException, UnreadableFileException {
+        isReport = true;
+        NodeGroup group = NodeList.logged(log, options, backend);
+        return result(first(log.name(), group), group, null);
     }
 
     /** Places the nodes of {@code --nodes}. */

@@ -37,6 +37,18 @@ public final class KeyOptions {
     @Option(names = "--across-zones", description = "Place a key's replicas in different zones where possible.")
     private boolean acrossZones;
 
+    /**
+     * Takes the key file from a parameter of the command.
+     *
+     * @throws UsageException if the option specifies a file too
+     */
+    public void useFile(String parameter) {
+        if (file != null) {
+            throw new UsageException("specify one key file, not both " + file + " and " + parameter);
+        }
+        file = parameter;
+    }
+
     /** Returns whether a key file was specified. */
     public boolean hasFile() {
         return file != null;

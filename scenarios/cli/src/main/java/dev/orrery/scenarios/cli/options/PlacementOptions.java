@@ -3,8 +3,10 @@ package dev.orrery.scenarios.cli.options;
 import dev.orrery.algorithms.hashing.NamedAlgorithm;
 import dev.orrery.reports.balance.ChosenPlacement;
 import dev.orrery.reports.input.UnreadableFileException;
+import dev.orrery.reports.log.LogOptions;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.output.FolderException;
+import dev.orrery.scenarios.placement.KeyFile;
 import dev.orrery.scenarios.placement.PlacementChooser;
 import dev.orrery.sim.history.ControlCharacters;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +25,10 @@ public final class PlacementOptions {
     @Option(
             names = {"-n", "--nodes"},
             paramLabel = "NODES",
-            required = true,
-            description =
-                    "The nodes, separated by commas: name, name=weight or name=weight@zone. Or @FILE with such a list,"
-                            + " an nginx, HAProxy or twemproxy configuration, or the output of Redis's CLUSTER NODES. For kafka, the"
-                            + " number of partitions is enough.")
-    private String nodes = "";
+            description = "The nodes, separated by commas: name, name=weight or name=weight@zone. Or a number of nodes."
+                    + " Or a FILE or @FILE with a list, a table, an nginx, HAProxy or twemproxy configuration, or the"
+                    + " output of Redis's CLUSTER NODES.")
+    private @Nullable String nodes;
 
     @Option(
             names = "--then",
@@ -39,7 +39,8 @@ public final class PlacementOptions {
     @Option(
             names = {"--upstream", "--backend", "--pool"},
             paramLabel = "NAME",
-            description = "The nginx upstream, HAProxy backend or twemproxy pool to use, if the file has several.")
+            description =
+                    "The nginx upstream, HAProxy backend or twemproxy pool to use, if the file or the log has several.")
     private @Nullable String upstream;
 
     @Option(
@@ -93,13 +94,51 @@ public final class PlacementOptions {
      * @throws FolderException if a node file cannot be read
      */
     public ChosenPlacement resolve(boolean strict, boolean simulates) throws FolderException, UnreadableFileException {
-        checkText(nodes);
+        String listed = nodes;
+        if (listed == null) {
+            throw new UsageException("specify the nodes with --nodes: a list such as a,b,c, a number, or a file");
+        }
+        checkText(listed);
         checkText(String.valueOf(then));
+        return choose(simulates, chooser -> chooser.choose(listed, then, upstream, strict));
+    }
+
+    /** Returns whether the user specified the nodes. */
+    public boolean hasNodes() {
+        return nodes != null;
+    }
+
+    /**
+     * Takes the nodes from the servers of a log.
+     *
+     * @throws UsageException if the log names no servers, or an option needs a policy
+     */
+    public ChosenPlacement resolveFrom(KeyFile log, LogOptions format) throws FolderException, UnreadableFileException {
+        if (then != null) {
+            throw needsNodes("--then");
+        }
+        if (algorithm == null && (hash != null || size != null)) {
+            throw needsNodes(hash != null ? "--hash" : "--size");
+        }
+        return choose(false, chooser -> chooser.chooseLogged(log, format, upstream));
+    }
+
+    /** Returns the error for an option that does not work with the servers of a log. */
+    public static UsageException needsNodes(String option) {
+        return new UsageException(
+                option + " needs your policy, which a log does not show: add --nodes with your configuration");
+    }
+
+    /** A way to obtain the nodes. */
+    private interface Source {
+        ChosenPlacement read(PlacementChooser chooser) throws FolderException, UnreadableFileException;
+    }
+
+    private ChosenPlacement choose(boolean simulates, Source source) throws FolderException, UnreadableFileException {
         try {
             NamedAlgorithm requested =
                     algorithm == null ? null : PlacementChooser.oneOf("algorithm", algorithm, NamedAlgorithm.all());
-            return new PlacementChooser(requested, method, hash, hashTag, order, size, client, simulates)
-                    .choose(nodes, then, upstream, strict);
+            return source.read(new PlacementChooser(requested, method, hash, hashTag, order, size, client, simulates));
         } catch (IllegalArgumentException impossible) {
             throw new UsageException(ControlCharacters.escape(String.valueOf(impossible.getMessage())));
         } catch (OutOfMemoryError full) {
