@@ -248,9 +248,10 @@ final class NodeFileTest {
                 assertThrows(UsageException.class, () -> read(ID + " a:1@2 master - 0 0 1 connected 100-16383", "")));
     }
 
-    @Test
-    void emptyFileIsRejected() {
-        assertContains("this file has no nodes", assertThrows(UsageException.class, () -> read("# none", "")));
+    @ParameterizedTest
+    @ValueSource(strings = {"# none", "name,weight,zone"})
+    void fileWithoutNodesIsRejected(String text) {
+        assertContains("this file has no nodes", assertThrows(UsageException.class, () -> read(text, "")));
     }
 
     @Test

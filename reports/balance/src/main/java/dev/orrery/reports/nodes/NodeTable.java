@@ -28,10 +28,12 @@ final class NodeTable {
         }
         Row header = table.header();
         int name = column(header, NAME);
+        int weight = column(header, WEIGHT);
+        int zone = column(header, ZONE);
         // A single column could also be a list that has a node with such a name, and a list may start with any comment.
-        // Without rows, the line is a list such as web,db,server.
+        // Without rows, the line can be a list such as web,db,server.
         if (name < 0
-                || table.rows().isEmpty()
+                || (table.rows().isEmpty() && weight < 0 && zone < 0)
                 || (header.cells().size() == 1 && text.lines().limit(1).noneMatch(Sample::namesSeparator))
                 || text.lines()
                         .skip(header.line() - 1L)
@@ -39,8 +41,6 @@ final class NodeTable {
                         .anyMatch(line -> line.strip().startsWith("#"))) {
             return null;
         }
-        int weight = column(header, WEIGHT);
-        int zone = column(header, ZONE);
         for (int column = 0; column < header.cells().size(); column++) {
             if (!List.of(name, weight, zone).contains(column)
                     && !header.cell(column).isEmpty()) {
@@ -59,7 +59,12 @@ final class NodeTable {
                     checked(row, header.cells().size(), row.cell(name)),
                     new ListedNodes.Entry(row.cell(name), weight(row, weight, hasDecimalCommas), row.cell(zone)));
         }
-        return nodes.group();
+        NodeGroup group = nodes.group();
+        if (weight >= 0
+                && table.rows().stream().anyMatch(row -> row.cell(weight).isEmpty())) {
+            group.remarks.add("an empty weight is 1");
+        }
+        return group;
     }
 
     private static @Nullable String weight(Row row, int column, boolean hasDecimalCommas) {
