@@ -174,7 +174,7 @@ final class BalanceCommandTest {
     @ParameterizedTest
     @CsvSource({
         "0, -a rendezvous, Keep this setup",
-        "0, -a modulo, The load is even",
+        "0, -a modulo, The change",
         "10000, -a rendezvous, Spread the hottest key"
     })
     void theRecommendationFitsTheCause(int hotRequests, String algorithm, String start) throws IOException {

@@ -63,7 +63,7 @@ final class Recommendation {
         }
         Optional<WhatIf> plan = analysis.changes.stream().findFirst().filter(_ -> analysis.input.then() != null);
         return plan.flatMap(this::unevenPlan)
-                .or(() -> Optional.of("The load is even in the model, but the real load may differ: see the warning.")
+                .or(() -> Optional.of("The real load may differ from the model: see the warning.")
                         .filter(_ -> hasCaveats))
                 .or(this::disruptiveChange)
                 .or(() -> missedThreshold(verdicts))
@@ -115,9 +115,9 @@ final class Recommendation {
     private String idealHash() {
         double ideal = goals.ideal(load, nodes);
         String unit = analysis.isKeyless ? "generated key" : analysis.hasGroups() ? "group" : "key";
-        return "On " + Format.count(analysis.groups.size(), unit) + ", an ideal hash function gives a max/mean of "
-                + load + " of up to " + times(ideal) + (now <= ideal ? ", so chance explains your " : ". Yours is ")
-                + times(now) + ".";
+        String basis = analysis.current.isExact() ? "the whole hash space" : Format.count(analysis.groups.size(), unit);
+        return "On " + basis + ", an ideal hash function gives up to " + times(ideal) + " the fair share of " + load
+                + (now <= ideal ? ", so chance explains your " : ". Your placement gives ") + times(now) + ".";
     }
 
     private Optional<String> hotKeys() {
@@ -182,7 +182,7 @@ final class Recommendation {
         return analysis.changes.stream()
                 .filter(change -> change.replicas().isDisruptive())
                 .findFirst()
-                .map(change -> "The load is even, but '" + brief(change.name()) + "' moves "
+                .map(change -> "The change '" + brief(change.name()) + "' moves "
                         + percent(change.replicas().fractionOfKeys()) + " of the " + analysis.movedItems()
                         + ", where the minimum is " + percent(change.replicas().minimum()) + "." + causeInHaproxy());
     }
@@ -203,8 +203,7 @@ final class Recommendation {
         return verdicts.stream()
                 .filter(verdict -> !verdict.passed())
                 .findFirst()
-                .map(missed ->
-                        "The load of " + load + " is even, but " + Format.brief(missed.text(), 4 * MAX_NAME) + ".");
+                .map(missed -> "A threshold is not met: " + Format.brief(missed.text(), 4 * MAX_NAME) + ".");
     }
 
     private String evenPlan(WhatIf plan) {
