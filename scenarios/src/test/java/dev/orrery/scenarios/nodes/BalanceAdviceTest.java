@@ -119,6 +119,12 @@ final class BalanceAdviceTest {
         assertFalse(advice(json(HAPROXY.formatted("sdbm avalanche"), skewed(0))).contains("balance-factor"));
     }
 
+    @Test
+    void kafkaIsNotAdvisedAnotherAlgorithm() throws IOException {
+        assertFalse(advice(json("0~1~2~3~4~5", lines(50, i -> "k" + i), "-a=kafka"))
+                .contains("--algorithm"));
+    }
+
     private static String advice(JsonNode report) {
         return report.get("recommendation").asString();
     }

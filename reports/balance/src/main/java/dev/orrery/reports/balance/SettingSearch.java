@@ -110,13 +110,15 @@ record SettingSearch(BalanceAnalysis analysis, Goals goals, String load) {
         return candidate;
     }
 
-    /** Tries other algorithms, unless the nodes are a store that owns its keys. */
+    /** Returns whether the nodes are a store that cannot use another algorithm. */
+    private boolean ownsItsKeys() {
+        return analysis.input.algorithm() == Algorithm.REDIS || analysis.input.algorithm() == Algorithm.KAFKA;
+    }
+
     private Optional<Change> betterAlgorithm() {
         ChosenPlacement input = analysis.input;
         Members nodes = Ranking.withModerateWeights(analysis.current.nodes());
-        for (Algorithm other : input.algorithm() == Algorithm.REDIS || input.algorithm() == Algorithm.KAFKA
-                ? List.<Algorithm>of()
-                : PORTABLE) {
+        for (Algorithm other : ownsItsKeys() ? List.<Algorithm>of() : PORTABLE) {
             Optional<Change> change = ifReached(
                     "Switch to a balancer or client with " + other + " hashing (--algorithm " + other + ")",
                     Ranking.withSameKeys(analysis.current, input, other.place(nodes)));
@@ -130,6 +132,7 @@ record SettingSearch(BalanceAnalysis analysis, Goals goals, String load) {
     /** Returns bounded loads if they meet the goals. They limit the keys of a node, so they may not bound its requests. */
     Optional<Change> boundedLoads() {
         if (analysis.isKeyless
+                || ownsItsKeys()
                 || analysis.input.algorithm() == analysis.input.group().product()
                 || analysis.current.hasReplicas()
                 || analysis.hasGroups()) {
