@@ -18,8 +18,8 @@ final class NodeTable {
 
     private NodeTable() {}
 
-    /** Returns each row as a line of a {@link PlainList}, or null if the text has no header with a column of names. */
-    static @Nullable List<Line> lines(String text) {
+    /** Returns the nodes, or null if the text has no header with a column of names. */
+    static @Nullable NodeGroup read(String text) {
         SmallTable table;
         try {
             table = SmallTable.read(text, NAME.asMatchPredicate());
@@ -28,10 +28,12 @@ final class NodeTable {
         }
         Row header = table.header();
         int name = column(header, NAME);
+        int weight = column(header, WEIGHT);
+        int zone = column(header, ZONE);
         // A single column could also be a list that has a node with such a name, and a list may start with any comment.
-        // Without rows, the line is a list such as web,db,server.
+        // Without rows, the line can be a list such as web,db,server.
         if (name < 0
-                || table.rows().isEmpty()
+                || (table.rows().isEmpty() && weight < 0 && zone < 0)
                 || (header.cells().size() == 1 && text.lines().limit(1).noneMatch(Sample::namesSeparator))
                 || text.lines()
                         .skip(header.line() - 1L)
@@ -39,8 +41,6 @@ final class NodeTable {
                         .anyMatch(line -> line.strip().startsWith("#"))) {
             return null;
         }
-        int weight = column(header, WEIGHT);
-        int zone = column(header, ZONE);
         for (int column = 0; column < header.cells().size(); column++) {
             if (!List.of(name, weight, zone).contains(column)
                     && !header.cell(column).isEmpty()) {
@@ -53,17 +53,21 @@ final class NodeTable {
         char separator = table.layout().delimiter().separator();
         boolean hasDecimalCommas =
                 table.rows().stream().anyMatch(row -> Cells.provesDecimalCommas(row.cell(weight), separator));
-        return table.rows().stream()
-                .map(row -> line(
-                        row,
-                        header.cells().size(),
-                        row.cell(name),
-                        weight(row, weight, hasDecimalCommas),
-                        row.cell(zone)))
-                .toList();
+        ListedNodes nodes = new ListedNodes();
+        for (Row row : table.rows()) {
+            nodes.add(
+                    checked(row, header.cells().size(), row.cell(name)),
+                    new ListedNodes.Entry(row.cell(name), weight(row, weight, hasDecimalCommas), row.cell(zone)));
+        }
+        NodeGroup group = nodes.group();
+        if (weight >= 0
+                && table.rows().stream().anyMatch(row -> row.cell(weight).isEmpty())) {
+            group.remarks.add("an empty weight is 1");
+        }
+        return group;
     }
 
-    private static String weight(Row row, int column, boolean hasDecimalCommas) {
+    private static @Nullable String weight(Row row, int column, boolean hasDecimalCommas) {
         String cell = row.cell(column);
         if (Cells.MAYBE_GROUPED.matcher(cell).matches() && cell.contains(hasDecimalCommas ? "." : ",")) {
             throw new NodeFileException(
@@ -71,15 +75,19 @@ final class NodeTable {
                     "the weight " + cell + " may have a thousands separator: write all weights with a decimal point"
                             + " and without thousands separators");
         }
-        return cell.isEmpty() ? "1" : cell.replace(',', '.');
+        return cell.isEmpty() ? null : cell.replaceFirst("^(\\d*),(\\d+)$", "$1.$2");
     }
 
-    private static Line line(Row row, int width, String name, String weight, String zone) {
-        if (row.cells().size() > width || name.isEmpty() || name.contains(" ")) {
-            throw new NodeFileException(
-                    row.line(), "this row must have a name without spaces, and at most " + width + " cells");
+    /** Returns the line of a row, after checking the row's shape. */
+    private static Line checked(Row row, int width, String name) {
+        Line line = new Line(row.line(), String.join(" ", row.cells()));
+        if (line.hasTemplate() || name.startsWith("$")) {
+            throw line.unfilled();
         }
-        return new Line(row.line(), name + "=" + weight + (zone.isEmpty() ? "" : "@" + zone));
+        if (row.cells().size() > width || name.isEmpty() || (name.contains(" ") && !ListedNodes.isTotal(name))) {
+            throw line.error("this row must have a name without spaces, and at most " + width + " cells");
+        }
+        return line;
     }
 
     private static int column(Row header, Pattern name) {
