@@ -93,7 +93,9 @@ final class BarChart {
                 : new BarRenderer() {
                     @Override
                     public Paint getItemPaint(int group, int thing) {
-                        return theme.paint(bars.style(group, thing));
+                        return bars.groups().get(group).hatched().contains(thing)
+                                ? theme.paint(bars.style(group, thing))
+                                : super.getItemPaint(group, thing);
                     }
                 };
         renderer.setBarPainter(new StandardBarPainter());

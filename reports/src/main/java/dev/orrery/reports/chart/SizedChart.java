@@ -45,7 +45,7 @@ record SizedChart(JFreeChart chart, int width, int height) {
                 Legend legend = new Legend(
                         plot.legend(),
                         bars.groups().size(),
-                        i -> drawn.getRenderer().getItemPaint(i, 0),
+                        i -> drawn.getRenderer().getSeriesPaint(i),
                         theme);
                 yield of(title, legend, drawn, width, layout.height() + XyCharts.AXIS_HEIGHT);
             }

@@ -108,16 +108,26 @@ public final class BalanceReport {
             }
         }
         goals = new Goals(analysis, thresholds);
-        recommendation = !origin.doubts().isEmpty()
-                ? "Resolve the warning about the input first, because the real servers may have another load."
-                : analysis.input.hashesThroughout()
-                        ? Recommendation.of(
-                                analysis, goals, verdicts, !origin.caveats().isEmpty())
-                        : simulation != null
-                                ? simulation.conclusion().getLast()
-                                : hits != null
-                                        ? hits.advice()
-                                        : "Add --simulate to see the headroom and to compare policies, or --cache-size to see the hit rate.";
+        recommendation = recommend();
+    }
+
+    private String recommend() {
+        if (!origin.doubts().isEmpty()) {
+            return "Resolve the warning about the input first, because the real servers may have another load.";
+        } else if (analysis.input.hashesThroughout()) {
+            return Recommendation.of(
+                    analysis,
+                    goals,
+                    hits == null ? null : hits.rates(),
+                    verdicts,
+                    !origin.caveats().isEmpty());
+        } else if (simulation != null) {
+            return simulation.conclusion().getLast();
+        } else if (hits != null) {
+            return hits.advice();
+        }
+        return (analysis.input.group().product() == null ? "Add --nodes with your configuration. Then add" : "Add")
+                + " --simulate to see the headroom and to compare policies, or --cache-size to see the hit rate.";
     }
 
     /** Returns whether each key has a node, without which the report has no tables of keys. */

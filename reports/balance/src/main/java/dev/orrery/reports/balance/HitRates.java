@@ -4,6 +4,8 @@ import dev.orrery.algorithms.hashing.Members;
 import dev.orrery.algorithms.hashing.Placement;
 import dev.orrery.reports.balance.CacheReplay.Result;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
@@ -118,6 +120,15 @@ public final class HitRates {
     /** Returns the number of requests in the first period after a change. */
     int firstRequests() {
         return Math.min(FIRST_REQUESTS, replay.requests - replay.requests / 2);
+    }
+
+    /** Returns the warm hit rate if round robin spreads the requests for a number of the hottest keys. */
+    Result spreading(int keys) {
+        BitSet hot = new BitSet();
+        Arrays.stream(analysis.keys.hottest(keys)).forEach(hot::set);
+        IntUnaryOperator inTurn = routes.inTurn(nodes);
+        IntUnaryOperator mixed = request -> (hot.get(replay.keyOf(request)) ? inTurn : route).applyAsInt(request);
+        return secondHalf(new RoutedCaches(replay, mixed), replay.size);
     }
 
     /** Returns the present hit rate, and the warm hit rate after a planned change if there is one. */

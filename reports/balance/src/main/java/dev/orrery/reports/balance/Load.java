@@ -101,13 +101,4 @@ final class Load {
         }
         return Math.sqrt(squares / amounts.length);
     }
-
-    /** Returns the fraction of the total that must go to other nodes so that no relative load exceeds a bound. */
-    double excessOver(double bound) {
-        double excess = 0;
-        for (int node = 0; node < amounts.length; node++) {
-            excess += Math.max(0, relative(node) - bound) * fairShare(node);
-        }
-        return excess;
-    }
 }

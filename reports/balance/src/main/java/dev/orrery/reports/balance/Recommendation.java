@@ -11,6 +11,7 @@ import dev.orrery.reports.text.Format;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The advice of a report, in at most three lines. It is a change that was tried on the keys, with its result and its cost, or
@@ -33,8 +34,10 @@ final class Recommendation {
     private final double target;
     private final double now;
     private final SettingSearch search;
+    private final @Nullable HitRates hitRates;
 
-    private Recommendation(BalanceAnalysis analysis, Goals goals) {
+    private Recommendation(BalanceAnalysis analysis, Goals goals, @Nullable HitRates hitRates) {
+        this.hitRates = hitRates;
         this.analysis = analysis;
         this.nodes = analysis.current.nodes();
         this.goals = goals;
@@ -44,8 +47,13 @@ final class Recommendation {
         search = new SettingSearch(analysis, goals, load);
     }
 
-    static String of(BalanceAnalysis analysis, Goals goals, List<LoadLimit.Result> verdicts, boolean hasCaveats) {
-        return new Recommendation(analysis, goals).advice(verdicts, hasCaveats);
+    static String of(
+            BalanceAnalysis analysis,
+            Goals goals,
+            @Nullable HitRates hitRates,
+            List<LoadLimit.Result> verdicts,
+            boolean hasCaveats) {
+        return new Recommendation(analysis, goals, hitRates).advice(verdicts, hasCaveats);
     }
 
     /** Returns the advice for the most important finding. */
@@ -130,11 +138,20 @@ final class Recommendation {
                     + " over the partitions, and this report overstates the imbalance.");
         }
         String keys = spread.keys() == 1 ? "key" : Format.count(spread.keys(), "key");
-        String cost = analysis.input.algorithm() == Algorithm.KAFKA
+
+        return Optional.of("Spread the hottest " + keys + " (" + percent(spread.fraction())
+                + " of requests) evenly over all nodes, which " + lowersTo(spread.maxOverMean()) + ". "
+                + costOfSpreading(spread.keys()));
+    }
+
+    private String costOfSpreading(int keys) {
+        if (hitRates != null) {
+            return "The hit rate is then " + hitRates.spreading(keys).text() + " instead of "
+                    + hitRates.now().text() + ".";
+        }
+        return analysis.input.algorithm() == Algorithm.KAFKA
                 ? "The records of a spread key lose their order."
                 : "Every node then stores a copy of each spread key, and a write must update all copies.";
-        return Optional.of("Spread the hottest " + keys + " (" + percent(spread.fraction())
-                + " of requests) evenly over all nodes, which " + lowersTo(spread.maxOverMean()) + ". " + cost);
     }
 
     private String withEffects(SettingSearch.Change change) {
