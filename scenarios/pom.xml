@@ -287,6 +287,13 @@
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>
+          <!-- Its dependencies would change the order of the files in the program's jar, which must not depend on the tests. -->
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>
