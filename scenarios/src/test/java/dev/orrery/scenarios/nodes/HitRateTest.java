@@ -223,6 +223,7 @@ final class HitRateTest {
             upstream u { server a; server b; }                | --quiet                         | --cache-size
             upstream u { server a; server b; }                | --then=a,b,c                    | --cache-size
             upstream u { ip_hash; server a; server b; }       | --cache-size=9                  | --field
+            upstream u { hash $remote_addr$uri; server a; }   | --cache-size=9                  | --field
             backend u~balance first~server a x:1~server b x:2 | --cache-size=9                  | balance first
             backend u~cookie id insert~server a x:1 cookie a  | --cache-size=9                  | cookie
             """)

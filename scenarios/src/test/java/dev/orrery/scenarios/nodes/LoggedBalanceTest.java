@@ -88,6 +88,18 @@ final class LoggedBalanceTest {
     }
 
     @Test
+    void strayAddressDoesNotClaimAHostName() throws IOException {
+        List<String> log =
+                lines(400, i -> access(0).replace("a0:80", i == 7 ? "10.0.0.9:1" : "10.0.0.1:" + (1 + i % 2)));
+
+        assertEquals(
+                0,
+                new BalanceRun(directory, "upstream u { server a:1; server b:2; }", log)
+                        .outcome("--threshold=1.2")
+                        .exitCode());
+    }
+
+    @Test
     void fitCountsAServerWithTheDefaultPort() throws IOException {
         BalanceRun run = new BalanceRun(directory, POOL, lines(12, i -> access(i % 3)));
         assertEquals(

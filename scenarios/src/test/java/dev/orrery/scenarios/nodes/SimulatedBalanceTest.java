@@ -116,16 +116,18 @@ final class SimulatedBalanceTest {
                 own(simulate(PAIR, log), "baseline").get("busiest").asString());
     }
 
-    @Test
-    void plannedNameKeepsTheSpeedOfItsAddress() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"'a:1,b:1', 400, false", "a:1, 400, true", "a:1, 100, false"})
+    void planIsWithheldIfItDependsOnWhichHostNameIsSlow(String servers, int millis, boolean isWithheld)
+            throws IOException {
         List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,url,server"));
-        log.addAll(lines(40, i -> 1000 * i + "," + (i % 2 == 0 ? 100 : 400) + ",/,10.0.0." + i % 2 + ":1"));
+        log.addAll(lines(40, i -> 1000 * i + "," + (i % 2 == 0 ? 100 : millis) + ",/,10.0.0." + i % 2 + ":1"));
 
         assertEquals(
-                250 * MS,
-                own(simulate(PAIR, log, "--then=a:1,b:1"), "planned change")
-                        .get("meanNanos")
-                        .asLong());
+                isWithheld,
+                own(simulate(PAIR, log, "--then=" + servers), "planned change")
+                        .get("withheld")
+                        .asBoolean());
     }
 
     @ParameterizedTest

@@ -132,18 +132,16 @@ final class SimulatedCachesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"40%, 0", "90%, 1"})
-    void boundedLoadHasAVerdictOnItsHitRateWithSeed1(String limit, int exitCode) throws IOException {
+    @CsvSource({"40%, --quiet, 0", "90%, --quiet, 1", "40%, --service-time=1ms, 3"})
+    void boundedLoadHasAVerdictOnItsHitRateIfTheModelFitsWithSeed1(String limit, String option, int exitCode)
+            throws IOException {
         String bounded =
                 "backend u~balance uri~hash-type consistent~hash-balance-factor 120~server a x:1~server b x:2~server c x:3";
-        List<String> withoutServers = SMALL.log(HASHED).stream()
-                .map(line -> line.substring(0, line.lastIndexOf(',')))
-                .toList();
 
         assertEquals(
                 exitCode,
-                new BalanceRun(directory, bounded, withoutServers)
-                        .outcome("--simulate", "--cache-size=30", "--threshold=hit-rate>=" + limit)
+                new BalanceRun(directory, bounded, withoutServers(SMALL.log(HASHED)))
+                        .outcome("--simulate", "--cache-size=30", "--threshold=hit-rate>=" + limit, option)
                         .exitCode());
     }
 
@@ -168,6 +166,41 @@ final class SimulatedCachesTest {
                                 .sum()
                         / 1_200,
                 0.01);
+    }
+
+    @Test
+    void algorithmOptionKeepsTheConfiguredBound() throws IOException {
+        String bounded = "backend u~balance uri~hash-type consistent~hash-balance-factor 120~server a x:1~server b x:2";
+        JsonNode report = new BalanceRun(
+                        directory, bounded, withoutServers(SMALL.log(HASHED).subList(0, 50)))
+                .json("--simulate", "--algorithm=haproxy");
+
+        assertEquals("bounded hash", report.at("/simulation/results/0/policy").asString());
+    }
+
+    @Test
+    void withoutLoggedServersTheLatencyOfHashingIsAnUpperBoundWithSeed1() throws IOException {
+        JsonNode report = new BalanceRun(directory, IN_TURN.configuration(), withoutServers(SMALL.log(IN_TURN)))
+                .json("--simulate", "--cache-size=30");
+        JsonNode hashed = row(report.get("simulation"), "baseline", "hash");
+
+        assertTrue(
+                hashed.get("upperBound").asBoolean()
+                        && hashed.get("meanHighNanos").asDouble() > meanNanos(SMALL.run(HASHED, HASHED, 0)),
+                hashed.toString());
+    }
+
+    @Test
+    void modelIsTestedWithTheLoggedPolicyWithSeed1() throws IOException {
+        assertTrue(simulate(SMALL, IN_TURN, "--algorithm=nginx")
+                .at("/fit/latencyFits")
+                .asBoolean());
+    }
+
+    private static List<String> withoutServers(List<String> log) {
+        return log.stream()
+                .map(line -> line.substring(0, line.lastIndexOf(',')))
+                .toList();
     }
 
     private String then(Pool pool) throws IOException {

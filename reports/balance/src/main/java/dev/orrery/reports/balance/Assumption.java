@@ -1,5 +1,7 @@
 package dev.orrery.reports.balance;
 
+import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.balance.ProxyScenario.Machine;
 import dev.orrery.reports.latency.LogFindings;
 import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.log.RequestReader;
@@ -86,6 +88,10 @@ enum Assumption {
         if (planned != null && !planned.group().equals(comparison.input.group())) {
             omitted(comparison, planned.group(), "the file of --then").ifPresent(inputs::add);
         }
+        if (dependsOnHostNames(comparison)) {
+            inputs.add(
+                    "the logged servers differ, and the log does not show their host names (list the addresses in copies of both configurations)");
+        }
         long upgraded = comparison.settings.window().upgraded;
         if (upgraded > 0) {
             inputs.add("it omits " + Format.count(upgraded, "upgraded connection")
@@ -104,6 +110,29 @@ enum Assumption {
                 ? Optional.empty()
                 : Optional.of("it omits " + ControlCharacters.escape(String.join(", ", omitted))
                         + " (to predict the pool without that, remove it from a copy of " + source + ")");
+    }
+
+    /** Returns whether a planned change treats unequal servers differently, although their names were paired with the logged addresses at random. */
+    private static boolean dependsOnHostNames(PolicyComparison comparison) {
+        List<Machine> machines = comparison.scenarios.getFirst().servers();
+        Placement then = comparison.input.then();
+        if (then == null
+                || machines.stream()
+                        .map(Machine::backend)
+                        .toList()
+                        .equals(PoolConfig.serversOf(comparison.input.group()))) {
+            return false;
+        }
+        Stream<Double> plannedWeights = machines.stream()
+                .map(machine ->
+                        then.members().indexOf(machine.backend().server().name()))
+                .map(index -> index < 0 ? 0 : then.members().get(index).weight());
+        return machines.stream()
+                                .map(machine -> List.of(machine.workers(), machine.percent()))
+                                .distinct()
+                                .count()
+                        > 1
+                && plannedWeights.distinct().count() > 1;
     }
 
     /** Returns whether the capacity that the model infers rests on this assumption. */

@@ -130,8 +130,7 @@ final class BalancePage {
     private void summary() {
         if (report.simulation() != null || report.hits != null) {
             page.section("summary", "Balance");
-            page.paragraph(
-                    report.hits != null ? findings.balance(false) : report.headline() + " " + report.recommendation());
+            page.paragraph(findings.balance(!report.origin().uncertainties().isEmpty()));
         }
 
         findings.otherImbalances().forEach(page::paragraph);

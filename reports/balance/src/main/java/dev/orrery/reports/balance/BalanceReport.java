@@ -53,14 +53,15 @@ public final class BalanceReport {
                     caveats);
         }
 
-        /** Returns this source without the reasons that a simulation models. */
-        Origin simulated() {
+        /** Returns this source without the reasons that a simulation models, and with the simulation's own doubt. */
+        Origin of(SimulationReport simulation) {
             Predicate<Caveat> applies = caveat -> !caveat.isSimulated();
+            Stream<Caveat> own = simulation.doubt().map(text -> new Caveat(text, false)).stream();
             return new Origin(
                     command,
                     notes,
                     warnings,
-                    doubts.stream().filter(applies).toList(),
+                    Stream.concat(doubts.stream().filter(applies), own).toList(),
                     caveats.stream().filter(applies).toList());
         }
     }
@@ -100,10 +101,10 @@ public final class BalanceReport {
             if (threshold.isHitRate() && hitRates == null && simulation != null) {
                 threshold
                         .check(analysis, observed, simulation.hitRates())
-                        .forEach(result -> verdicts.add(result.within(origin.simulated())));
+                        .forEach(result -> verdicts.add(result.within(origin.of(simulation))));
             } else {
                 threshold
-                        .check(analysis, observed, hitRates == null ? List.of() : hitRates.judged())
+                        .check(analysis, observed, hitRates == null ? Map.of() : hitRates.judged())
                         .forEach(result -> verdicts.add(result.within(origin)));
             }
         }
@@ -112,7 +113,9 @@ public final class BalanceReport {
     }
 
     private String recommend() {
-        if (!origin.doubts().isEmpty()) {
+        if (simulation != null) {
+            return simulation.conclusion().getLast();
+        } else if (!origin.doubts().isEmpty()) {
             return "Resolve the warning about the input first, because the real servers may have another load.";
         } else if (analysis.input.hashesThroughout()) {
             return Recommendation.of(
@@ -121,8 +124,6 @@ public final class BalanceReport {
                     hits == null ? null : hits.rates(),
                     verdicts,
                     !origin.caveats().isEmpty());
-        } else if (simulation != null) {
-            return simulation.conclusion().getLast();
         } else if (hits != null) {
             return hits.advice();
         }
@@ -218,7 +219,9 @@ public final class BalanceReport {
     /** Returns the reason for an inconclusive verdict. */
     public String uncertainty() {
         return Stream.concat(
-                        origin.uncertainties().stream().map(Caveat::text),
+                        origin.uncertainties().stream()
+                                .filter(caveat -> simulation == null || !caveat.isSimulated())
+                                .map(Caveat::text),
                         verdicts.stream()
                                 .filter(each -> each.verdict() == Verdict.INCONCLUSIVE)
                                 .map(each -> each.found().reason()))

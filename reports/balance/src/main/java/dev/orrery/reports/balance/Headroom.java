@@ -30,7 +30,7 @@ record Headroom(double withAll, double withOneDead, double peak, boolean isBound
                 .summaryStatistics();
 
         Prediction baseline = comparison.baseline();
-        boolean skipsFullServers = !baseline.policy().endsWith("hash")
+        boolean skipsFullServers = comparison.own().hashing() == null
                 && servers.stream()
                         .allMatch(each -> each.slots() == each.backend().limit());
         boolean isPooled = skipsFullServers || baseline.policy().equals("least-connections");

@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntUnaryOperator;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -101,7 +103,6 @@ public final class HitRates {
                                 : routes.byKey(input.placement().failing(List.of(node)))));
     }
 
-    /** Measures the moment after a change by asking the new node of each request, while the old nodes keep filling the caches. */
     private Result secondHalf(RoutedCaches caches, long size) {
         return caches.lookups(size).between(replay.requests / 2, replay.requests);
     }
@@ -131,10 +132,12 @@ public final class HitRates {
         return secondHalf(new RoutedCaches(replay, mixed), replay.size);
     }
 
-    /** Returns the present hit rate, and the warm hit rate after a planned change if there is one. */
-    List<Result> judged() {
-        return analysis.input.then() == null
-                ? List.of(now())
-                : List.of(now(), effects.getFirst().warm());
+    /** Returns the present hit rate and the hit rate after a planned change, each by the words for its time. */
+    Map<String, Result> judged() {
+        Map<String, Result> results = new LinkedHashMap<>(Map.of("", now()));
+        if (analysis.input.then() != null) {
+            results.put(" once warm after the change", effects.getFirst().warm());
+        }
+        return results;
     }
 }

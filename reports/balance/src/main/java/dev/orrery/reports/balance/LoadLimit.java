@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,13 +134,14 @@ public record LoadLimit(String metric, Threshold threshold) {
     /**
      * Compares the limit with the observed load, or with the current placement and any planned change.
      *
-     * @param hitRates the present hit rate, and the hit rate after a planned change; empty without caches
+     * @param hitRates the present hit rate, and the hit rate after a planned change, each by the words for its time; empty without caches
      * @throws IllegalArgumentException if the input does not provide the metric
      */
-    List<Result> check(BalanceAnalysis analysis, @Nullable ObservedLoad observed, List<CacheReplay.Result> hitRates) {
+    List<Result> check(
+            BalanceAnalysis analysis, @Nullable ObservedLoad observed, Map<String, CacheReplay.Result> hitRates) {
         if (isHitRate() && !hitRates.isEmpty()) {
-            return IntStream.range(0, hitRates.size())
-                    .mapToObj(i -> hitRate(i == 0 ? "" : " after the change", hitRates.get(i)))
+            return hitRates.entrySet().stream()
+                    .map(each -> hitRate(each.getKey(), each.getValue()))
                     .toList();
         } else if (analysis.input.then() != null && !analysis.input.hashesThroughout()) {
             throw new IllegalArgumentException("with --then and a policy that does not hash, limit only the hit rate");

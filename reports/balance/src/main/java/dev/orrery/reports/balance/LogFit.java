@@ -38,12 +38,14 @@ final class LogFit {
 
     LogFit(PolicyComparison comparison) {
         requests = comparison.replayed.stream().map(ReplayWindow.Entry::logged).toList();
-        baseline = comparison.baseline().likely();
+        Prediction asLogged =
+                comparison.of(PolicyComparison.BASELINE, comparison.logged().name());
+        baseline = asLogged.likely();
         LatencyDistribution ofServed = LatencyDistribution.of(comparison.entries.stream()
                 .filter(entry -> !entry.isRejected())
                 .mapToLong(ReplayWindow.Entry::duration));
         medianServed = ofServed.count() == 0 ? 0 : ofServed.median();
-        compareLatency(comparison);
+        compareLatency(comparison, asLogged);
         if (comparison.pool.contradictsWorkers()) {
             warnings.add("the log contradicts --workers; omit it to see the number that fits");
         }
@@ -66,19 +68,15 @@ final class LogFit {
                 .filter(nanos -> nanos >= 0));
     }
 
-    private void compareLatency(PolicyComparison comparison) {
+    private void compareLatency(PolicyComparison comparison, Prediction asLogged) {
         LatencyDistribution logged = durations(comparison.replayed);
         json.put("latencyFits", null);
         if (logged.count() == 0) {
             lines.add("latency: unknown, because the log has no durations");
             return;
         }
-        boolean fits = compare(
-                "all replayed requests: ",
-                comparison.baseline(),
-                logged,
-                2 - Prediction.TOLERANCE,
-                Prediction.TOLERANCE);
+        boolean fits =
+                compare("all replayed requests: ", asLogged, logged, 2 - Prediction.TOLERANCE, Prediction.TOLERANCE);
         List<ReplayWindow.Entry> entries = comparison.entries;
         int half = (entries.size() + 1) / 2;
         LatencyDistribution later = durations(entries.subList(half, entries.size()));

@@ -1,9 +1,7 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.reports.nodes.NodeGroup;
-import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,14 +75,19 @@ final class LoggedServers {
                 .findFirst();
     }
 
-    /** Returns the name for each of some addresses, except for a name that fits several logged servers. */
+    /** Returns the name for each of some addresses, unless other logged servers with more than a few requests fit that name too. */
     Map<String, String> distinctNames(Set<String> addresses, Function<String, Optional<String>> nameOf) {
         Map<String, String> names = new TreeMap<>();
         servers.keySet().stream()
                 .filter(addresses::contains)
                 .forEach(address -> nameOf.apply(address).ifPresent(name -> names.put(address, name)));
-        List<String> claimed = List.copyOf(names.values());
-        names.values().removeIf(name -> servers.containsKey(name) || Collections.frequency(claimed, name) > 1);
+        Map<String, Long> requests = requests();
+        Map<String, Long> claimed = new TreeMap<>();
+        names.forEach((address, name) -> claimed.merge(name, requests.getOrDefault(address, 0L), Long::sum));
+        names.entrySet()
+                .removeIf(entry -> servers.containsKey(entry.getValue())
+                        || requests.getOrDefault(entry.getKey(), 0L)
+                                < MIN_AGREEMENT * claimed.getOrDefault(entry.getValue(), 0L));
         return names;
     }
 

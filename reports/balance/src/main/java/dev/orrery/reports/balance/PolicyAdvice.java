@@ -21,6 +21,9 @@ record PolicyAdvice(PolicyComparison comparison) {
     /** The factor by which a max/mean must rise to count as a cost. */
     private static final double MORE_UNEVEN = 1.1;
 
+    /** The fall of the hit rate that counts as a cost. */
+    private static final double FEWER_HITS = 0.005;
+
     /** Returns the best policy, if that is the user's policy or the table shows a gain. */
     Optional<String> best() {
         List<Prediction> efficient = efficient();
@@ -28,7 +31,9 @@ record PolicyAdvice(PolicyComparison comparison) {
             return Optional.of(efficient.getFirst().policy());
         }
         return fastest(efficient.stream().map(Prediction::policy).toList())
-                .filter(best -> best.equals(own()) || weakness(own(), best).isPresent());
+                .filter(best -> best.equals(own())
+                        ? comparison.baseline().overload() != Overload.YES
+                        : weakness(own(), best).isPresent());
     }
 
     private String own() {
@@ -46,8 +51,10 @@ record PolicyAdvice(PolicyComparison comparison) {
                 .mapToDouble(each -> each.hits().hitRate())
                 .max()
                 .orElse(0);
+        // Three standard errors of a hit rate are at most this much.
+        double margin = Math.max(HitRateReport.CLEAR_GAIN, 1.5 / Math.sqrt(comparison.replayed.size()));
         return baselines.stream()
-                .filter(each -> each.hits().hitRate() > best - HitRateReport.CLEAR_GAIN)
+                .filter(each -> each.hits().hitRate() > best - margin)
                 .sorted(Comparator.comparing(Prediction::overload).reversed())
                 .toList();
     }
@@ -134,7 +141,7 @@ record PolicyAdvice(PolicyComparison comparison) {
     private String cost(String best) {
         Prediction baseline = comparison.of(BASELINE, best);
         List<String> costs = new ArrayList<>();
-        if (baseline.hits().hitRate() < comparison.baseline().hits().hitRate()) {
+        if (baseline.hits().hitRate() < comparison.baseline().hits().hitRate() - FEWER_HITS) {
             costs.add(hitRate(baseline));
         }
         double load = baseline.likely().responses().maxOverMean();

@@ -143,6 +143,15 @@ public final class PolicyComparison {
         return results.getFirst();
     }
 
+    /** Returns the policy that wrote the log. It differs from the user's policy if an option replaces it by hashing. */
+    Policy logged() {
+        String configured = input.group().rules().options().get("policy");
+        return policies.stream()
+                .filter(policy -> policy.hashing() == null && policy.name().equals(configured))
+                .findFirst()
+                .orElse(own());
+    }
+
     /** Returns a policy's name, with the setting that a user needs to get the same result. */
     String describe(String policy) {
         return policies.stream()
@@ -173,7 +182,7 @@ public final class PolicyComparison {
     Prediction predictFrom(int position) {
         PoolModel earlier = new PoolModel(entries.subList(0, position), config.servers(), input, settings, caches);
         List<TimedRequest> later = arrivals.of(entries.subList(position, entries.size()), config);
-        return predict(earlier.scenarios(own().options(), later), BASELINE, own());
+        return predict(earlier.scenarios(own().options(), later), BASELINE, logged());
     }
 
     private Prediction predict(List<ProxyScenario> variants, String condition, Policy policy) {

@@ -133,10 +133,11 @@ public record PoolConfig(
                         Stream.of("round-robin", "least-connections", "two-choices", own),
                         LoadBalancer.ownPolicies().stream())
                 .forEach(name -> policies.putIfAbsent(name, new Policy(name, withPolicy(common, name), null)));
-        Policy first = Objects.requireNonNull(policies.remove(factor != null && isConfigured ? "bounded hash" : own));
+        boolean isBounded = factor != null && hashing.algorithm() == group.product() && consistent.equals(hashing);
+        Policy first = Objects.requireNonNull(policies.remove(isBounded ? "bounded hash" : own));
         if (group.product() == Algorithm.NGINX && !group.rules().backups().isEmpty()) {
             // nginx allows no backup server with these policies.
-            policies.keySet().removeIf(name -> name.matches(".*hash|two-choices"));
+            policies.values().removeIf(policy -> policy.hashing != null || policy.name.equals("two-choices"));
         }
         return Stream.concat(Stream.of(first), policies.values().stream()).toList();
     }

@@ -24,6 +24,9 @@ final class Recommendation {
     /** The maximum length of a name from the input, with which the advice fits into its lines. */
     private static final int MAX_NAME = 50;
 
+    /** The gain in max/mean that is worth spreading keys, unless a threshold needs it. */
+    private static final double MIN_GAIN = 0.05;
+
     private final BalanceAnalysis analysis;
     private final Members nodes;
     private final Goals goals;
@@ -130,7 +133,9 @@ final class Recommendation {
 
     private Optional<String> hotKeys() {
         HotKeySpread spread = HotKeySpread.toReach(analysis.current, target);
-        if (spread.maxOverMean() > target && !search.halvesExcess(spread.maxOverMean())) {
+        boolean helps = spread.maxOverMean() <= target || search.halvesExcess(spread.maxOverMean());
+        if (!helps
+                || (now - spread.maxOverMean() < MIN_GAIN && goals.strictest().isEmpty())) {
             return Optional.empty();
         }
         if (analysis.isKafkaNull(analysis.groups.hottest(1)[0])) {

@@ -65,8 +65,8 @@ public final class SimulationReport {
                 + Durations.brief(scenario.span())
                 + (requests == total
                         ? ""
-                        : " (the " + (comparison.caches == null ? "busiest" : "warm") + " part of "
-                                + Format.count(total) + ")");
+                        : (comparison.caches == null ? " (the busiest" : " (a") + " part of " + Format.count(total)
+                                + ")");
     }
 
     /** Returns the main results: the headroom, the effect of each change, and the best policy, or why they are unknown. */
@@ -98,6 +98,10 @@ public final class SimulationReport {
         }
         lines.addAll(effects);
         originAfterFailure().ifPresent(lines::add);
+        comparison.under(PolicyComparison.PLANNED).stream()
+                .filter(_ -> broken.isEmpty())
+                .map(this::describePlan)
+                .forEach(lines::add);
         lines.addAll(
                 !broken.isEmpty()
                         ? broken.values()
@@ -119,14 +123,6 @@ public final class SimulationReport {
             lines.add("If it answers " + ProxyScenario.ERROR_PERCENT + "% of its requests with 503, the error rate is "
                     + percent(comparison.errorRate(comparison.of(PolicyComparison.FAILING, baseline.policy())))
                     + " from then on.");
-            for (Prediction planned : comparison.under(PolicyComparison.PLANNED)) {
-                lines.add("After the planned change, "
-                        + (comparison.caches == null
-                                ? ""
-                                : "the hit rate is " + planned.hits().text() + " instead of "
-                                        + baseline.hits().text() + ", and ")
-                        + outcome(PolicyComparison.PLANNED));
-            }
         }
         return lines;
     }
@@ -135,9 +131,20 @@ public final class SimulationReport {
         return comparison.victim(baseline.policy());
     }
 
+    private String describePlan(Prediction planned) {
+        return "After the planned change, "
+                + (comparison.caches == null
+                        ? ""
+                        : "the hit rate is " + planned.hits().text() + " instead of "
+                                + baseline.hits().text() + ", and ")
+                + outcome(PolicyComparison.PLANNED);
+    }
+
     private Optional<String> originAfterFailure() {
         Prediction dead = comparison.of(PolicyComparison.DEAD, baseline.policy());
-        List<OriginRequests.Point> curve = isWithheld(dead) ? List.of() : comparison.originLoad(dead);
+        // In an outage, few requests reach the origin.
+        List<OriginRequests.Point> curve =
+                isWithheld(dead) || comparison.errorRate(dead) > 0.5 ? List.of() : comparison.originLoad(dead);
         return curve.size() < 2
                 ? Optional.empty()
                 : Optional.of("If " + victim() + " dies, the origin load is "
@@ -185,7 +192,24 @@ public final class SimulationReport {
                 .toList();
     }
 
+    /** Returns whether a result has more hits than the log, whose hits and misses cannot be told apart, so that the gain in latency is understated. */
+    private boolean isUpperBound(Prediction result) {
+        return comparison.caches != null
+                && !comparison.caches.knowsServers()
+                && result.hits().hitRate()
+                        > comparison
+                                        .of(
+                                                PolicyComparison.BASELINE,
+                                                comparison.logged().name())
+                                        .hits()
+                                        .hitRate()
+                                + HitRateReport.CLEAR_GAIN;
+    }
+
     private String text(Prediction result, ToLongFunction<Run> latency) {
+        if (isUpperBound(result) && result.overload() == Overload.NO) {
+            return "<=" + Durations.brief(result.range(latency).getMax());
+        }
         return movesKeys(result) && result.overload() != Overload.YES
                 ? ">=" + Durations.brief(result.range(latency).getMin())
                 : result.text(latency);
@@ -224,22 +248,23 @@ public final class SimulationReport {
         return isReliable() && broken.isEmpty() ? advice.best().orElse(null) : null;
     }
 
-    /**
-     * Returns the present hit rate, and the hit rate after a planned change.
-     *
-     * @throws IllegalArgumentException if the change is not predicted
-     */
-    List<CacheReplay.Result> hitRates() {
-        List<Prediction> planned = comparison.under(PolicyComparison.PLANNED);
-        if (planned.stream().anyMatch(this::isWithheld)) {
-            throw new IllegalArgumentException(
-                    "the hit rate after the change is unknown. " + String.join(" ", conclusion()));
+    /** Returns the present hit rate and the hit rate after a planned change, each by the words for its time. */
+    Map<String, CacheReplay.Result> hitRates() {
+        Map<String, CacheReplay.Result> results = new LinkedHashMap<>();
+        if (comparison.caches != null) {
+            results.put("", baseline.hits());
+            comparison
+                    .under(PolicyComparison.PLANNED)
+                    .forEach(planned -> results.put(" after the change", planned.hits()));
         }
-        return comparison.caches == null
-                ? List.of()
-                : Stream.concat(Stream.of(baseline), planned.stream())
-                        .map(Prediction::hits)
-                        .toList();
+        return results;
+    }
+
+    /** Returns the reason why no simulated result can decide a threshold, if there is one. */
+    Optional<String> doubt() {
+        return comparison.results.stream().anyMatch(this::isWithheld)
+                ? Optional.of("the hit rate of a bounded load needs a simulation, whose prediction is withheld")
+                : Optional.empty();
     }
 
     private String outcome(String condition) {
@@ -258,7 +283,7 @@ public final class SimulationReport {
         }
         return failures
                 + (result.overload() == Overload.NO
-                        ? "p99 is " + result.text(Run::p99) + "."
+                        ? "p99 is " + text(result, Run::p99) + "."
                         : lowest + ", and a server may be overloaded.");
     }
 
@@ -384,6 +409,7 @@ public final class SimulationReport {
                 .raw("overload", row -> row.overload().name().toLowerCase(Locale.ROOT))
                 .raw("workersNeeded", SimulationReport::workersNeeded)
                 .raw("withheld", this::isWithheld)
+                .raw("upperBound", this::isUpperBound)
                 .raw("meanNanos", row -> row.likely().mean())
                 .raw("meanLowNanos", row -> row.range(Run::mean).getMin())
                 .raw("meanHighNanos", row -> row.range(Run::mean).getMax());

@@ -43,6 +43,10 @@ public final class TrafficReader {
     /** The names of the fields that have a URL or its path, including the usual columns of a custom log. */
     private static final Pattern URL_COLUMN = Pattern.compile("url|path|target|host-url|(request_)?uri");
 
+    /** The fields that identify a resource, as opposed to its client. */
+    private static final Pattern RESOURCE_FIELD =
+            Pattern.compile(URL_COLUMN + "|args|(http_|proxy_)?host|server_(name|port)|scheme|method");
+
     private static final List<@Nullable String> READS = Arrays.asList("GET", "HEAD", "", null);
     private static final Pattern PRIVATE_FIELD = Pattern.compile(
             "(?i)\\barg|query|param|urlp|cook|auth|token|session|jwt|api.?key|user|secret|passw|(hdr\\(|http_)(?!host)");
@@ -262,7 +266,10 @@ public final class TrafficReader {
         boolean isUrl = tellsApart(onUrls(expression), "/a", "/b");
         // A cache stores a response for each query, even if the balancer hashes only the path.
         boolean lacksQuery = isUrl && fields.key() == null && !tellsApart(onUrls(expression), "/a?b", "/a?c");
-        if (caches != null && !isUrl && fields.key() == null && !name.equals("key")) {
+        boolean namesResource = isUrl
+                && expression.fields().stream()
+                        .allMatch(field -> RESOURCE_FIELD.matcher(field).matches());
+        if (caches != null && !namesResource && fields.key() == null && !name.equals("key")) {
             throw new IllegalArgumentException("the key is " + name
                     + ", but caches usually store URLs. To compare round robin with hashing the URL, list the servers as in"
                     + " --nodes a,b,c. If your caches have one entry for each " + name + ", add --field '" + name

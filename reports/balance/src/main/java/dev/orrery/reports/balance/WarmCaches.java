@@ -57,7 +57,7 @@ final class WarmCaches {
         this.routes = routes;
         this.simulated = simulated;
         logged = new RoutedCaches(
-                replay, routes.logged().orElseGet(() -> route(input.assumed() ? null : config.hashing())));
+                replay, routes.logged().orElseGet(() -> route(input.isHypothetical() ? null : config.hashing())));
         lookups = logged.lookups(replay.size);
     }
 
@@ -86,6 +86,11 @@ final class WarmCaches {
         }
         int entry = replay.entryOf(request.position());
         return new CacheEntry(entry, replay.sizeOf(entry));
+    }
+
+    /** Returns whether the log or the hashing shows the server of each request. Otherwise, some logged hits count as misses, and the other way round. */
+    boolean knowsServers() {
+        return !input.isHypothetical() || routes.logged().isPresent();
     }
 
     /** Returns the fraction of the simulated, cacheable requests that missed in the log. */
