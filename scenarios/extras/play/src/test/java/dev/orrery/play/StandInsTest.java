@@ -2,17 +2,21 @@ package dev.orrery.play;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.orrery.play.standin.CRC32C;
 import dev.orrery.play.standin.Fdlibm;
+import dev.orrery.play.standin.Formats;
 import dev.orrery.play.standin.JdkMethods;
 import dev.orrery.play.standin.MessageDigest;
 import dev.orrery.play.standin.PlainNumbers;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import java.util.List;
 import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.DoubleUnaryOperator;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.io.NumberInput;
@@ -93,10 +97,45 @@ class StandInsTest {
         }
     }
 
+    private static void assertSameFormat(String format, Object... arguments) {
+        assertEquals(String.format(Locale.ROOT, format, arguments), Formats.formatted(format, arguments), format);
+    }
+
     @Test
-    void decimalsAreRoundedUpAtATie() {
-        assertArrayEquals(
-                new Object[] {"a", 1.13, 7, 0.5}, JdkMethods.rounded("%s%n %5.2f %d %.1f", "a", 1.125, 7, 0.45));
+    void formattedNumbersAgree() {
+        for (int i = 0; i < 2000; i++) {
+            long integer = random.next() >> (i & 63);
+            for (String format : List.of("%d", "%,d", "%+d", "%03d", "%7d", "%-7d", "%x", "%04x", "%016X")) {
+                assertSameFormat(format, integer);
+                assertSameFormat(format, (int) integer);
+                assertSameFormat(format, (short) integer);
+                assertSameFormat(format, (byte) integer);
+            }
+            assertSameDecimals(number());
+        }
+        DoubleStream.of(1.125, 0.45, 999.5, 0.0, -0.0, -0.001, Double.NaN, Double.NEGATIVE_INFINITY)
+                .forEach(StandInsTest::assertSameDecimals);
+    }
+
+    private static void assertSameDecimals(double number) {
+        for (String format : List.of("%f", "%.1f", "%.2f", "%,.0f", "%+,.2f", "%9.3f")) {
+            assertSameFormat(format, number);
+        }
+    }
+
+    @Test
+    void formattedStringsAgree() {
+        assertSameFormat("%s, %4s and %-4s: %d%% of $1", List.of(1), "a", "%s", 5);
+        assertSameFormat("'%c' or '%c'", 'a', 0x1F600);
+        assertEquals("null\n", Formats.formatted("%s%n", new Object[1]));
+    }
+
+    @Test
+    void unsupportedFormatIsRejected() {
+        assertEquals(
+                "the browser build cannot format %.2e",
+                assertThrows(IllegalArgumentException.class, () -> Formats.formatted("%.2e", 1.0))
+                        .getMessage());
     }
 
     @Test
@@ -104,7 +143,6 @@ class StandInsTest {
         for (String text : new String[] {"", "\n", "a", "a\n", "a\r\nb\n\nc", "\n\n"}) {
             assertEquals(text.lines().toList(), JdkMethods.lines(text).toList());
         }
-        assertEquals("5 %", JdkMethods.format(Locale.ROOT, "%d %%", 5));
         assertEquals(-1L, JdkMethods.parseUnsignedLong("ffffffffffffffff", 16));
         assertEquals("a b c", JdkMethods.replaceAll("a\r\nb\nc", "\\R", " "));
     }

@@ -1,14 +1,11 @@
 package dev.orrery.play.standin;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -29,12 +26,6 @@ import org.jspecify.annotations.Nullable;
  * instance.
  */
 public final class JdkMethods {
-    /** A place for an argument in a format: its number of decimals, and its letter. */
-    private static final Pattern CONVERSION = Pattern.compile("%[-+ 0,#(]*[0-9]*(?:\\.([0-9]+))?([a-zA-Z])");
-
-    /** The number of decimals if a format does not say it. */
-    private static final int DECIMALS = 6;
-
     private JdkMethods() {}
 
     /** See {@link Math#multiplyHigh}. */
@@ -196,29 +187,5 @@ public final class JdkMethods {
     /** See {@link Collections#emptySortedMap}. */
     public static <K, V> SortedMap<K, V> emptySortedMap() {
         return new TreeMap<>();
-    }
-
-    /** See {@link String#format(Locale, String, Object...)}. TeaVM takes a percent sign for an argument. */
-    public static String format(Locale locale, String format, Object... arguments) {
-        char percent = '\uE000';
-        String escaped = format.replace("%%", String.valueOf(percent));
-        return String.format(locale, escaped, rounded(escaped, arguments)).replace(percent, '%');
-    }
-
-    /** Returns the arguments of a format with the decimals that it shows. The JDK rounds 1.125 to 1.13, and TeaVM to 1.12. */
-    public static @Nullable Object[] rounded(String format, @Nullable Object... arguments) {
-        @Nullable Object[] rounded = arguments.clone();
-        Matcher conversion = CONVERSION.matcher(format);
-        int next = 0;
-        while (conversion.find()) {
-            if (conversion.group(2).equals("f") && rounded[next] instanceof Double value && Double.isFinite(value)) {
-                int decimals = conversion.group(1) == null ? DECIMALS : Integer.parseInt(conversion.group(1));
-                rounded[next] = new BigDecimal(value.toString())
-                        .setScale(decimals, RoundingMode.HALF_UP)
-                        .doubleValue();
-            }
-            next += conversion.group(2).equals("n") ? 0 : 1;
-        }
-        return rounded;
     }
 }
