@@ -47,7 +47,7 @@ class Panel {
     const { play } = this, nodes = [...play.selected];
     if (nodes.length === 0) return;
     for (const name of Object.keys(SERVER_ACTIONS)) byId(`act-${name}`).disabled = play.obstacle(name, nodes) !== "";
-    byId("send").disabled = play.time >= this.run.end;
+    byId("send").disabled = play.requestObstacle() !== "";
     setText(byId("about"), play.obstacle("cut", nodes));
   }
 

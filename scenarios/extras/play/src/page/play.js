@@ -217,11 +217,22 @@ class Play {
     this.selectMessage(flying[(flying.findIndex(({ id }) => id === this.message?.id) + 1) % flying.length]);
   }
 
+  // Returns when a change that is made now takes effect: at the next full millisecond.
+  timeOfChange() {
+    return Math.ceil(this.time / 1e6) * 1e6;
+  }
+
+  // Returns why a client cannot be asked for an operation at this moment; empty if it can. A run can continue after the scenario's duration.
+  requestObstacle() {
+    if (this.time >= this.run.end) return "The run has ended. Go back in time to change it.";
+    return this.timeOfChange() >= this.facts.duration ? `You cannot add a request after ${seconds(this.facts.duration)} s. Go back in time.` : "";
+  }
+
   // Returns why an action cannot work at this moment; empty if it can.
   obstacle(name, nodes) {
     const action = SERVER_ACTIONS[name], state = this.run.after(this.run.countAt(this.time));
     if (this.time >= this.run.end) return "The run has ended. Go back in time to change it.";
-    if (Math.ceil(this.time / 1e6) * 1e6 > this.facts.faultsUntil) return `No fault can start after ${seconds(this.facts.faultsUntil)} s. Go back in time.`;
+    if (this.timeOfChange() > this.facts.faultsUntil) return `You cannot add a fault after ${seconds(this.facts.faultsUntil)} s. Go back in time.`;
     if (action.one && nodes.length > 1) return "Select only one server.";
     if (!action.whileDown && nodes.every(node => state.role(node) === "down")) return "Select a node that is running.";
     return name === "expire" && !state.timers.has(nodes[0]) ? "This node has no timer." : "";
@@ -237,6 +248,8 @@ class Play {
 
   // Asks the selected client for the operation in the form. Time stands still, so that another client can be asked at the same moment.
   async request() {
+    this.report(this.requestObstacle());
+    if (!byId("problem").hidden) return;
     const [client] = this.selected, f = byId("function").value;
     const { key, value } = this.facts.operations.find(operation => operation.f === f);
     const change = operationChange(client, this.time, { f, key: key && byId("key").value, value: value && byId("value").value });

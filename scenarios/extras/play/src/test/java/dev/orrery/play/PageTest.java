@@ -313,6 +313,8 @@ class PageTest {
 
     @Test
     void searchAddsRandomFaultsToThePresentScenario() {
+        // With this timeout, one of the seeds that the search tries reveals the bug.
+        load(SCENARIO.replace("rate: 8/s", "rate: 8/s, timeout: 1s"));
         page.change(() -> page.value("byId('bug').value = 'R01'; byId('bug').dispatchEvent(new Event('change'))"));
         page.change(() -> page.click("#find"));
         assertEquals("five-servers", page.text("play.run.result.scenario"));
@@ -356,7 +358,7 @@ class PageTest {
     @Test
     void bannerHasTheViolationOfTheRunThatIsShown() {
         page.value("play.lessons.reset('stale-read')");
-        for (String[] each : new String[][] {{"2e9", "3.12 s"}, {"1e9", "2.19 s"}}) {
+        for (String[] each : new String[][] {{"2e9", "3.27 s"}, {"1e9", "2.24 s"}}) {
             page.value("play.play(false); play.seek(0); play.replace([serverChange('cut', ['n3'], " + each[0]
                     + ", { length: '5s' })])");
             assertTrue(
@@ -428,7 +430,7 @@ class PageTest {
 
         page.click("[data-do=edit]");
         page.change(() -> page.click("[data-do=apply]"));
-        assertEquals(5e9, page.value("play.run.end").asDouble());
+        assertEquals(5e9, page.value("play.facts.duration").asDouble());
         assertEquals("seed=8", page.text("linesOf(play.changes)"));
     }
 
@@ -451,7 +453,7 @@ class PageTest {
         page.click("[data-do=cancel]");
 
         page.change(() -> page.press("n"));
-        assertEquals(6e9, page.value("play.run.end").asDouble());
+        assertEquals(6e9, page.value("play.facts.duration").asDouble());
     }
 
     private void edit(String text, String replacement) {
@@ -495,11 +497,33 @@ class PageTest {
 
     @Test
     void changeThatTheScenarioRejectsIsAPlainSentence() {
-        page.value("play.replace([serverChange('kill', ['n1'], 7e9, {})])");
+        load(SCENARIO + "heal: {at: 3s, converge-within: 2s}");
+        page.value("play.replace([serverChange('kill', ['n1'], 4e9, {})])");
 
         assertEquals(
-                "This change is not possible: 7s is not before the end of the run at 6s.",
+                "This change is not possible: 4s is after the heal, which is at 3s.",
                 page.text("byId('problem').textContent"));
+        page.value("play.report('')");
+    }
+
+    @Test
+    void faultAfterTheEndOfTheRunMakesItInconclusive() {
+        page.value("play.replace([serverChange('kill', ['n1'], 7e9, {})])");
+
+        assertEquals("? inconclusive", page.text("byId('verdict').textContent"));
+        assertEquals("the run ends before this change", page.text("byId('changes').querySelector('em').textContent"));
+    }
+
+    @Test
+    void requestAfterTheDurationIsDisabledWhileTheRunContinues() {
+        page.value("play.select('c1'); play.seek(5.999e9)");
+        assertFalse(page.value("byId('send').disabled").asBoolean());
+
+        page.value("play.seek(6e9); play.request()");
+        assertEquals(6.032e9, page.value("play.run.end").asDouble());
+        assertTrue(page.value("byId('send').disabled").asBoolean());
+        assertEquals(
+                "You cannot add a request after 6.000 s. Go back in time.", page.text("byId('problem').textContent"));
         page.value("play.report('')");
     }
 

@@ -32,7 +32,8 @@ final class SystemFacts {
 
     /**
      * Returns a JSON object with {@code ranks}, which decide how each role is drawn, {@code bugs}, which can be planted, {@code operations},
-     * examples of those that a client can be asked for, and {@code faultsUntil}, the last nanosecond at which a fault can start.
+     * examples of those that a client can be asked for, {@code duration}, the scenario's duration in nanoseconds, which the run can
+     * exceed, and {@code faultsUntil}, the last nanosecond at which the user can add a fault.
      */
     static String json(Scenario scenario) {
         SystemProvider system = scenario.system().provider();
@@ -44,6 +45,7 @@ final class SystemFacts {
         json.put(
                 "operations",
                 operations(scenario).stream().map(PlannedOperationKeys::example).toList());
+        json.put("duration", scenario.duration());
         Heal heal = scenario.faults().heal();
         json.put("faultsUntil", heal == null ? scenario.duration() - 1 : heal.at());
         return JsonText.lines(json);
