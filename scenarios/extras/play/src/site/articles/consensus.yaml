@@ -51,7 +51,7 @@ sections:
         zh: 小圆点是领导者的心跳。每次心跳都会重置跟随者的计时器，即它外面的圆环。服务器得知多数派已保存某个值之前，该值带有问号。
     claims:
       works: {when: {dead: 1..2}, then: {completed: 2, latency: "< 250"}}
-      stops: {when: {dead: 3..4}, then: {completed: 1, outcomeA: open}}
+      stops: {when: {dead: 3..4}, then: {completed: 1, outcomeA: info}}
     after:
       en: |
         [A does not notice one or two crashes](claim:works). But [with three servers down, its write never completes](claim:stops), even though the
@@ -172,7 +172,7 @@ sections:
         zh: 每一行是一台服务器的日志。服务器得知条目已提交后，条目变为实心。
     claims:
       committed: {when: {away: 0..2}, then: {committed: "7", outcomeA: ok}}
-      open: {when: {away: 3}, then: {replicas: 2, committed: "", outcomeA: open}}
+      open: {when: {away: 3}, then: {replicas: 2, committed: "", outcomeA: info}}
     after:
       en: |
         The leader counts the acknowledgements, so its entry fills in first. The followers learn about the commit from its next message.

@@ -38,4 +38,4 @@ sections:
         - text: {en: A new leader takes over., zh: 新领导者接管了集群。}
     claims:
       survives: {when: {dead: 1}, then: {leaders: 2, outcomeA: ok}}
-      stops: {when: {dead: 3}, then: {leaders: 1, outcomeA: open}}
+      stops: {when: {dead: 3}, then: {leaders: 1, outcomeA: info}}

@@ -70,7 +70,8 @@ function writeStory(run, name) {
 /** @type {View} */
 const raft = {
   facts({ run }, { from = 0, until }) {
-    const all = logsAt(run, run.end), written = all.map(({ entries }) => entries.filter(({ value }) => value !== ""));
+    // The run can continue long after the figure's last moment, but the sentences describe the logs that the reader sees.
+    const all = logsAt(run, until * 1e9), written = all.map(({ entries }) => entries.filter(({ value }) => value !== ""));
     const between = run.messages.filter(one => run.servers.includes(one.from) && run.servers.includes(one.to) && one.at >= from * 1e9 && one.at <= until * 1e9);
     const completed = operationsOf(run).filter(({ outcome }) => outcome === "ok");
     return {
