@@ -97,6 +97,7 @@ class StandInsTest {
         }
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // The formats are test data, not constants.
     private static void assertSameFormat(String format, Object... arguments) {
         assertEquals(String.format(Locale.ROOT, format, arguments), Formats.formatted(format, arguments), format);
     }

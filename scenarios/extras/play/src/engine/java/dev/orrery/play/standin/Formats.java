@@ -39,18 +39,18 @@ public final class Formats {
         Iterator<@Nullable Object> remaining = Arrays.asList(arguments).iterator();
         StringBuilder result = new StringBuilder();
         Matcher conversion = CONVERSION.matcher(format);
-        int end = 0;
+        int copied = 0;
         while (conversion.find()) {
-            result.append(format, end, conversion.start());
+            result.append(format, copied, conversion.start());
             result.append(
                     switch (conversion.group(4)) {
                         case "%" -> "%";
                         case "n" -> "\n";
                         default -> padded(converted(remaining.next(), conversion), conversion);
                     });
-            end = conversion.end();
+            copied = conversion.end();
         }
-        return result.append(format, end, format.length()).toString();
+        return result.append(format, copied, format.length()).toString();
     }
 
     private static String converted(@Nullable Object argument, MatchResult conversion) {
