@@ -32,6 +32,10 @@ public record LogFindings(LogAnalysis log) {
     static final int MIN_REQUESTS = 20;
 
     private static final int MAX_INCIDENTS = 5;
+
+    /** The factor by which a period must be slower to spoil a prediction, which is no more exact than that. */
+    private static final double NOTABLY_SLOWER = 1.25;
+
     private static final String SLOW = "slow period";
     private static final String ERRORS = "period with failures";
     private static final String SILENCE = "no traffic";
@@ -51,6 +55,9 @@ public record LogFindings(LogAnalysis log) {
         LogFindings findings = new LogFindings(new LogAnalysis(table, List.of(), null));
         return findings.log.incidents.stream()
                 .filter(incident -> incident.symptom().isLatency())
+                .filter(incident -> incident.symptom() != Symptom.SLOW
+                        || incident.inside().meanNanos()
+                                > NOTABLY_SLOWER * incident.usual().meanNanos())
                 .map(findings::of)
                 .filter(findings::hasPeriod)
                 .findFirst()

@@ -96,6 +96,13 @@ record GeneratedPool(
             queue.add(end);
             lines.add(new Line(end, end - now, i % servers));
         }
+        if (seed % 3 == 0) {
+            // The proxy pauses once for 100 ms, which delays the responses of all servers.
+            double pause = lines.get(requests / 2).end;
+            lines.replaceAll(line -> line.end > pause && line.end < pause + 0.1
+                    ? new Line(pause + 0.1, line.duration + pause + 0.1 - line.end, line.server)
+                    : line);
+        }
         lines.sort(Comparator.comparingDouble(Line::end));
         List<String> log = new ArrayList<>(List.of("end_s,duration_s,url,server"));
         boolean isCoarse = seed % 2 == 1;

@@ -171,6 +171,20 @@ final class HitRateTest {
                         .toList());
     }
 
+    /** Each key gets four requests, 100 ms apart, and a miss takes 250 ms. */
+    @Test
+    void requestMissesWhileItsEntryIsBeingFetched() throws IOException {
+        List<String> log = new ArrayList<>(List.of("start_ms,duration_ms,url"));
+        log.addAll(lines(80, i -> (100 * i + 1) + "," + (i % 4 == 3 ? 1 : 250) + ",/" + i / 4 % 5));
+
+        assertEquals(
+                0.25,
+                run("a", log)
+                        .json("--cache-size=1", "--log-format=url=url")
+                        .at("/hitRates/0/hitRate")
+                        .asDouble());
+    }
+
     @Test
     void writeIsNeverAHit() throws IOException {
         List<String> log = lines(40, i -> access(i % 4 == 0 ? "POST" : "GET", "/", 9));

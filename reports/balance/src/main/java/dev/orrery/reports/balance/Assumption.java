@@ -63,7 +63,7 @@ enum Assumption {
                     "The clients seem to wait for their responses, as in a load test with a fixed number of users, so they would slow down"
                             + " instead of overloading the pool. The effects of changes are therefore unknown.");
         }
-        boolean isCold = comparison.baseline().hits().isLowerBound();
+        boolean isCold = comparison.baseline().hits().isTooCold();
         if (isCold) {
             broken.put(
                     FULL_CACHES,

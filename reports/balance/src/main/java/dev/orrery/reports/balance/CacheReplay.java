@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.orrery.reports.keys.FingerprintIndex;
 import dev.orrery.reports.keys.KeyCounts;
+import dev.orrery.reports.log.LoggedRequest;
 import dev.orrery.reports.text.Format;
 import dev.orrery.scenarios.language.keys.Sizes;
 import java.util.ArrayList;
@@ -33,9 +34,20 @@ public final class CacheReplay {
             return cold > 0.01;
         }
 
+        /** Returns whether a longer warm-up could prevent over a tenth of the misses, so that the origin load is unknown. */
+        boolean isTooCold() {
+            return isLowerBound() && cold > (1 - hitRate) / 10;
+        }
+
         String text() {
             return (isLowerBound() ? ">=" : "") + Format.percent(hitRate);
         }
+    }
+
+    /** A request apart from its key, with its start and its duration in nanoseconds. */
+    record Visit(long start, long nanos, long bytes, boolean isCacheable, String server) {
+        /** A line of a list of keys. */
+        static final Visit LISTED = new Visit(LoggedRequest.UNKNOWN, -1, 0, true, "");
     }
 
     /** The size as the user wrote it. */
@@ -45,6 +57,9 @@ public final class CacheReplay {
     final boolean isBytes;
     int requests;
 
+    /** Whether the times are exact enough to show which requests overlap. */
+    boolean hasTimes = true;
+
     /** The number of distinct entries. */
     int entries;
 
@@ -53,6 +68,12 @@ public final class CacheReplay {
 
     private int[] entryOf = new int[1024];
     private int[] serverOf = new int[1024];
+
+    /** The start of each request, in nanoseconds. */
+    private long[] starts = new long[1024];
+
+    /** The nanoseconds that the first request for each entry took, which was nearly always a miss. */
+    private long[] missNanos = new long[1024];
 
     /** The hashed key of each entry. As in {@code KeyCounts}, keys are numbered in order of first appearance. */
     private int[] keyOf = new int[1024];
@@ -88,25 +109,30 @@ public final class CacheReplay {
      *
      * @param url the URL if it can distinguish the responses for one key, and otherwise null
      */
-    void add(String key, @Nullable String url, long bytes, boolean isCacheable, String server) {
+    void add(String key, @Nullable String url, Visit visit) {
         int entry = number(entryNumbers, url == null ? key : key + " " + url);
         if (requests == entryOf.length) {
             entryOf = Arrays.copyOf(entryOf, 2 * requests);
             serverOf = Arrays.copyOf(serverOf, 2 * requests);
+            starts = Arrays.copyOf(starts, 2 * requests);
         }
         if (entry == sizes.length) {
             sizes = Arrays.copyOf(sizes, 2 * entry);
             keyOf = Arrays.copyOf(keyOf, 2 * entry);
+            missNanos = Arrays.copyOf(missNanos, 2 * entry);
         }
         if (entry == entries) {
+            missNanos[entry] = visit.nanos;
             keyOf[entries++] = url == null ? entry : number(keyNumbers, key);
         }
-        long needed = Math.max(sizes[entry], isBytes ? Math.ceilDiv(Math.max(0, bytes) + HEADER, BLOCK) : 1);
+        long needed = Math.max(sizes[entry], isBytes ? Math.ceilDiv(Math.max(0, visit.bytes) + HEADER, BLOCK) : 1);
         totalSize += needed - sizes[entry];
         sizes[entry] = needed;
-        hasBytes |= bytes > 0;
-        uncacheable.set(requests, !isCacheable);
-        serverOf[requests] = serverNumbers.computeIfAbsent(server, first -> {
+        hasBytes |= visit.bytes > 0;
+        hasTimes &= visit.start != LoggedRequest.UNKNOWN && visit.nanos >= 0;
+        starts[requests] = visit.start;
+        uncacheable.set(requests, !visit.isCacheable);
+        serverOf[requests] = serverNumbers.computeIfAbsent(visit.server, first -> {
             servers.add(first);
             return servers.size() - 1;
         });
@@ -157,6 +183,16 @@ public final class CacheReplay {
 
     long sizeOf(int entry) {
         return sizes[entry];
+    }
+
+    /** Returns the time from which a cache has the entry that a request missed. */
+    long storedAt(int request) {
+        return starts[request] + missNanos[entryOf[request]];
+    }
+
+    /** Returns whether a request started before a time, as far as the log shows. */
+    boolean startsBefore(int request, long time) {
+        return hasTimes && starts[request] < time;
     }
 
     boolean isCacheable(int request) {

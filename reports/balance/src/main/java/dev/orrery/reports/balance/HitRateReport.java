@@ -50,7 +50,10 @@ record HitRateReport(HitRates rates) {
                                 ? "; as in nginx, an entry has its headers too, and takes whole blocks of 4 KiB"
                                 : ""),
                 "the first " + Format.count(rates.replay.requests / 2, "request")
-                        + " only warm the caches; where they do not fill them, a hit rate is a lower bound (>=)");
+                        + " only warm the caches; where they do not fill them, a hit rate is a lower bound (>=)",
+                rates.replay.hasTimes
+                        ? "concurrent requests for a missing key all miss"
+                        : "requests for one key do not overlap, because the file has no times in milliseconds");
     }
 
     /** Returns the table of policies, and the table of changes. */
@@ -79,7 +82,7 @@ record HitRateReport(HitRates rates) {
     /** Returns the misses as a multiple of the present misses; null if either is unknown. */
     private @Nullable Double origin(Result result) {
         Result now = rates.now();
-        boolean isKnown = now.hitRate() < 1 && !now.isLowerBound() && !result.isLowerBound();
+        boolean isKnown = now.hitRate() < 1 && !now.isTooCold() && !result.isTooCold();
         return isKnown ? (Double) ((1 - result.hitRate()) / (1 - now.hitRate())) : null;
     }
 

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
-import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /** The hit rates of the nodes' caches over a whole file: for each policy, and after changes and a failure. The first half warms the caches. */
@@ -69,11 +68,10 @@ public final class HitRates {
 
     private void compare(String name, IntUnaryOperator chosen, int sizeFactor) {
         RoutedCaches caches = new RoutedCaches(replay, chosen);
-        LongFunction<Result> bySize = size -> secondHalf(caches, size);
-        policies.add(new Policy(
-                name,
-                bySize.apply(sizeFactor * replay.size),
-                sizes.stream().map(size -> bySize.apply(sizeFactor * size)).toList()));
+        List<Result> bySize = sizes.stream()
+                .map(size -> secondHalf(caches, sizeFactor * size))
+                .toList();
+        policies.add(new Policy(name, bySize.get(sizes.indexOf(replay.size)), bySize));
     }
 
     private void tryChanges(ChosenPlacement input) {

@@ -11,8 +11,8 @@ import java.util.Arrays;
  * @param maxOverMean the highest load of requests afterwards
  */
 record HotKeySpread(int keys, double fraction, double maxOverMean) {
-    /** More keys are not a list that a user would maintain. */
-    private static final int MAX_KEYS = 1_000;
+    /** More keys are not a list that a user would maintain, and many of them would not stay hot. */
+    private static final int MAX_KEYS = 20;
 
     /** Returns the fewest hot keys that reach a max/mean, or else the number of them that comes closest. It can be zero. */
     static HotKeySpread toReach(Assignment current, double target) {

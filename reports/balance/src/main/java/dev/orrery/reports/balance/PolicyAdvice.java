@@ -54,7 +54,7 @@ record PolicyAdvice(PolicyComparison comparison) {
         // Three standard errors of a hit rate are at most this much.
         double margin = Math.max(HitRateReport.CLEAR_GAIN, 1.5 / Math.sqrt(comparison.replayed.size()));
         return baselines.stream()
-                .filter(each -> each.hits().hitRate() > best - margin)
+                .filter(each -> each.hits().hitRate() + each.cold() > best - margin)
                 .sorted(Comparator.comparing(Prediction::overload).reversed())
                 .toList();
     }
@@ -148,7 +148,10 @@ record PolicyAdvice(PolicyComparison comparison) {
         if (load > MORE_UNEVEN * comparison.baseline().likely().responses().maxOverMean()) {
             costs.add("the busiest server gets " + times(load) + " its fair share");
         }
-        weakness(best, own()).ifPresent(weak -> costs.add(difference(weak, comparison.of(weak.condition(), own()))));
+        // A range that reaches an overload does not show which policy is worse.
+        weakness(best, own())
+                .filter(weak -> comparison.of(weak.condition(), own()).overload() == Overload.NO)
+                .ifPresent(weak -> costs.add(difference(weak, comparison.of(weak.condition(), own()))));
         Prediction failing = comparison.of(FAILING, best);
         if (!failing.failsNoMoreThan(comparison.of(FAILING, own()))) {
             costs.add(difference(failing, comparison.of(FAILING, own())));

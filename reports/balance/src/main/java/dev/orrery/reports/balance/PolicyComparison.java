@@ -293,14 +293,14 @@ public final class PolicyComparison {
         return Math.min(1, (errors - before * usual) / (1 - before) / replayed.size());
     }
 
-    /** Returns the origin load over time, relative to the user's baseline. It is empty without caches, or if either hit rate is only a bound. */
+    /** Returns the origin load over time, relative to the user's baseline. It is empty without caches, or if the log does not fill them. */
     List<OriginRequests.Point> originLoad(Prediction result) {
         OriginRequests own = result.likely().origin();
         OriginRequests usual = baseline().likely().origin();
         return own == null
                         || usual == null
-                        || result.hits().isLowerBound()
-                        || baseline().hits().isLowerBound()
+                        || result.hits().isTooCold()
+                        || baseline().hits().isTooCold()
                 ? List.of()
                 : own.over(usual);
     }

@@ -149,7 +149,7 @@ final class PoolModel {
     boolean sharesAQueue() {
         return namesServers
                 && ServerModel.shareAQueue(
-                        served.keySet().stream().map(this::log).toList());
+                        served.keySet().stream().map(this::log).toList(), isCoarse);
     }
 
     /** Returns the logged requests with their service times as durations, so that neither a queue nor a cold cache is an incident. */

@@ -185,7 +185,12 @@ public final class ReplayWindow {
     }
 
     boolean isCoarse() {
-        return reader().clock().resolution() > MILLISECOND || reader().clock().hasCoarseDurations();
+        return isCoarse(reader());
+    }
+
+    /** Returns whether a log's times have fewer digits than milliseconds. */
+    static boolean isCoarse(RequestReader log) {
+        return log.clock().resolution() > MILLISECOND || log.clock().hasCoarseDurations();
     }
 
     /** Returns the source of the entries, of which there must be some. */

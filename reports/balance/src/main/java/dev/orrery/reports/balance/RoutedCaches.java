@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
-/** One LRU cache for each node, with the requests that a route sends to it. Requests do not overlap. */
+/** One LRU cache for each node, with the requests that a route sends to it. A request also misses while an earlier miss is fetching its entry. */
 final class RoutedCaches {
     /** The requests that hit, and the requests that missed a cache that was not full yet. */
     record Lookups(BitSet hits, BitSet cold) {
@@ -50,6 +50,7 @@ final class RoutedCaches {
         long capacity = replay.capacity(size);
         int[] lastVisit = new int[replay.entries];
         Arrays.fill(lastVisit, -1);
+        long[] storedAt = new long[replay.entries];
         Lookups lookups = new Lookups(new BitSet(replay.requests), new BitSet(replay.requests));
         for (int node = 0, first = 0; node < visits.length; first += visits[node++].length) {
             int[] own = visits[node];
@@ -60,8 +61,9 @@ final class RoutedCaches {
                     continue;
                 }
                 if (lastVisit[entry] >= first + oldest) {
-                    lookups.hits.set(own[visit]);
+                    lookups.hits.set(own[visit], !replay.startsBefore(own[visit], storedAt[entry]));
                 } else {
+                    storedAt[entry] = replay.storedAt(own[visit]);
                     lookups.cold.set(own[visit], oldest == 0);
                     used += replay.sizeOf(entry);
                 }

@@ -132,12 +132,17 @@ public final class SimulationReport {
     }
 
     private String describePlan(Prediction planned) {
+        List<OriginRequests.Point> curve = comparison.originLoad(planned);
         return "After the planned change, "
-                + (comparison.caches == null
-                        ? ""
+                + (curve.isEmpty()
+                        ? outcome(PolicyComparison.PLANNED)
                         : "the hit rate is " + planned.hits().text() + " instead of "
-                                + baseline.hits().text() + ", and ")
-                + outcome(PolicyComparison.PLANNED);
+                                + baseline.hits().text() + ", and " + describeStart(curve) + ".");
+    }
+
+    private static String describeStart(List<OriginRequests.Point> curve) {
+        return "the origin load is " + Format.times(curve.getFirst().load()) + " over the first "
+                + Durations.brief(curve.getFirst().nanos());
     }
 
     private Optional<String> originAfterFailure() {
@@ -147,9 +152,7 @@ public final class SimulationReport {
                 isWithheld(dead) || comparison.errorRate(dead) > 0.5 ? List.of() : comparison.originLoad(dead);
         return curve.size() < 2
                 ? Optional.empty()
-                : Optional.of("If " + victim() + " dies, the origin load is "
-                        + Format.times(curve.getFirst().load()) + " over the first "
-                        + Durations.brief(curve.getFirst().nanos()) + ", and "
+                : Optional.of("If " + victim() + " dies, " + describeStart(curve) + ", and "
                         + Format.times(curve.getLast().load()) + " over "
                         + Durations.brief(curve.getLast().nanos()) + ".");
     }

@@ -1,6 +1,7 @@
 package dev.orrery.reports.balance;
 
 import dev.orrery.algorithms.hashing.Placement;
+import dev.orrery.reports.balance.CacheReplay.Visit;
 import dev.orrery.reports.input.Anomalies;
 import dev.orrery.reports.input.InvalidLineException;
 import dev.orrery.reports.input.Sample;
@@ -130,6 +131,7 @@ public final class TrafficReader {
         }
         if (caches != null) {
             caches.check(keys);
+            caches.hasTimes &= openedLog != null && !ReplayWindow.isCoarse(openedLog);
             caches.servers.replaceAll(server -> resolved.names().getOrDefault(server, server));
         }
         notes.add(0, keys.description());
@@ -179,11 +181,11 @@ public final class TrafficReader {
         KeyReader keys = KeyReader.open(input, fields);
         UnaryOperator<String> function = evaluation(input).orElse(null);
         if (function == null) {
-            return caches == null ? keys : keys.mapped("key", key -> replayed(key, null, 0, true, ""));
+            return caches == null ? keys : keys.mapped("key", key -> replayed(key, null, Visit.LISTED));
         }
         boolean isUrl = tellsApart(function, "/a", "/b");
         return keys.mapped(
-                String.valueOf(hashed), url -> replayed(function.apply(url), isUrl ? url : null, 0, true, ""));
+                String.valueOf(hashed), url -> replayed(function.apply(url), isUrl ? url : null, Visit.LISTED));
     }
 
     private static boolean tellsApart(UnaryOperator<String> keyOf, String url, String other) {
@@ -197,9 +199,9 @@ public final class TrafficReader {
                 : field.equals("args") ? url.replaceFirst("^[^?]*\\??", "") : "");
     }
 
-    private String replayed(String key, @Nullable String url, long bytes, boolean isCacheable, String server) {
+    private String replayed(String key, @Nullable String url, Visit visit) {
         if (caches != null && !key.isEmpty()) {
-            caches.add(key, url, bytes, isCacheable, server);
+            caches.add(key, url, visit);
         }
         return key;
     }
@@ -300,7 +302,7 @@ public final class TrafficReader {
             }
             String url = lacksQuery ? String.valueOf(logged.apply("url")) : columnLacksQuery ? value : null;
             boolean isCacheable = !isUrl || (READS.contains(log.field("method")) && isStored(request));
-            return replayed(key, url, log.bytes(), isCacheable, server);
+            return replayed(key, url, new Visit(request.start(), request.duration(), log.bytes(), isCacheable, server));
         });
     }
 

@@ -24,6 +24,9 @@ public record ServerModel(Workers likely, Workers fewest, Workers most) {
     /** The log-likelihood per request that the true workers may lose if times are guessed, which hides waiting. */
     private static final double BLUR = 0.015;
 
+    /** The log-likelihood per request that one queue may gain from short pauses of the proxy. Guessed times hide such pauses. */
+    private static final double PAUSES = 0.05;
+
     /** The fraction of the requests that must find a server crowded to show that its throughput has levelled off. */
     private static final double MIN_CROWDED = 0.05;
 
@@ -76,9 +79,11 @@ public record ServerModel(Workers likely, Workers fewest, Workers most) {
     }
 
     /** Returns whether one queue for all servers explains their logs clearly better than a queue for each. */
-    public static boolean shareAQueue(List<ServerLog> logs) {
-        return bestGain(ServerLog.merged(logs))
-                > 1.1 * logs.stream().mapToDouble(ServerModel::bestGain).sum() + 3 * MARGIN;
+    public static boolean shareAQueue(List<ServerLog> logs, boolean isCoarse) {
+        ServerLog all = ServerLog.merged(logs);
+        double pauses = isCoarse ? 0 : PAUSES * all.size();
+        return bestGain(all)
+                > 1.1 * logs.stream().mapToDouble(ServerModel::bestGain).sum() + 3 * MARGIN + pauses;
     }
 
     private static double bestGain(ServerLog log) {
