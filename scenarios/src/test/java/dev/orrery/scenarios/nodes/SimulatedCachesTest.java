@@ -191,6 +191,21 @@ final class SimulatedCachesTest {
     }
 
     @Test
+    void routeThatAlwaysHitsIsNoSlowPeriodWithSeed1() throws IOException {
+        List<String> log = new ReferenceCaches(1, 100, 4_000)
+                .log(IN_TURN).stream()
+                        .map(line -> line.replaceFirst("/item/(\\d),", "/static/$1.js,"))
+                        .toList();
+        JsonNode report =
+                new BalanceRun(directory, IN_TURN.configuration(), log).json("--simulate", "--cache-size=100");
+
+        assertEquals(
+                0,
+                report.at("/simulation/brokenAssumptions").size(),
+                report.at("/simulation/findings").toString());
+    }
+
+    @Test
     void modelIsTestedWithTheLoggedPolicyWithSeed1() throws IOException {
         assertTrue(simulate(SMALL, IN_TURN, "--algorithm=nginx")
                 .at("/fit/latencyFits")

@@ -35,7 +35,7 @@ final class LoggedServers {
     /** Counts a request, with the name of the server that its key belongs to if that is known. */
     void add(String server, @Nullable String owner) {
         boolean fits = servers.size() < BalanceAnalysis.MAX_NODES || servers.containsKey(server);
-        Seen seen = servers.computeIfAbsent(fits ? server : "(other)", unused -> new Seen());
+        Seen seen = servers.computeIfAbsent(fits ? server : "(other)", _ -> new Seen());
         seen.first = seen.requests++ == 0 ? total : seen.first;
         seen.last = total++;
         if (owner != null) {

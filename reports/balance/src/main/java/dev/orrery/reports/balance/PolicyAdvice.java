@@ -106,7 +106,7 @@ record PolicyAdvice(PolicyComparison comparison) {
         return "Keep " + own() + ": "
                 + comparison.under(BASELINE).stream()
                         .filter(each -> !efficient.contains(each))
-                        .max(Comparator.comparing(each -> each.hits().hitRate()))
+                        .max(Comparator.comparingDouble(each -> each.hits().hitRate()))
                         .map(next -> "with " + comparison.describe(next.policy()) + ", " + hitRate(next) + ".")
                         .orElse("it is best or nearly best with working, slow and dead servers.");
     }
@@ -126,16 +126,22 @@ record PolicyAdvice(PolicyComparison comparison) {
 
     /** Compares a row with the same row of the user's policy. */
     private String difference(Prediction other, Prediction own) {
-        boolean differsInErrors = !own.failsNoMoreThan(other) || !other.failsNoMoreThan(own);
-        return switch (own.condition()) {
-                    case BASELINE -> "";
-                    case PolicyComparison.ADDED -> "with an extra server, ";
-                    default -> "with a " + own.condition() + ", ";
-                }
-                + (differsInErrors
-                        ? "the error rate is " + percent(comparison.errorRate(other)) + " instead of "
-                                + percent(comparison.errorRate(own))
-                        : "p99 is " + other.text(Run::p99) + " instead of " + own.text(Run::p99));
+        String condition = switch (own.condition()) {
+            case BASELINE -> "";
+            case PolicyComparison.ADDED -> "with an extra server, ";
+            default -> "with a " + own.condition() + ", ";
+        };
+        // The errors of an overload depend on the length of the log.
+        if ((other.overload() == Overload.YES) != (own.overload() == Overload.YES)) {
+            return condition
+                    + (other.overload() == Overload.YES
+                            ? "a server is overloaded"
+                            : "p99 is " + other.text(Run::p99) + " instead of an overload");
+        } else if (!own.failsNoMoreThan(other) || !other.failsNoMoreThan(own)) {
+            return condition + "the error rate is " + percent(comparison.errorRate(other)) + " instead of "
+                    + percent(comparison.errorRate(own));
+        }
+        return condition + "p99 is " + other.text(Run::p99) + " instead of " + own.text(Run::p99);
     }
 
     private String cost(String best) {

@@ -152,16 +152,20 @@ final class PoolModel {
                         served.keySet().stream().map(this::log).toList(), isCoarse);
     }
 
-    /** Returns the logged requests with their service times as durations, so that neither a queue nor a cold cache is an incident. */
+    /**
+     * Returns the logged requests with their service times as durations, so that a queue is no incident. With caches, it has only the certain
+     * misses, so that a changing hit rate is no incident either.
+     */
     List<LoggedRequest> withoutWaiting() {
         List<LoggedRequest> requests = new ArrayList<>();
-        withoutLookups(work(server -> Objects.requireNonNull(models.get(server)).likely()))
-                .forEach((server, work) -> {
-                    for (int i = 0; i < work.length; i++) {
-                        requests.add(
-                                entries.get(served(server).get(i)).logged().withDuration((long) Math.max(0, work[i])));
-                    }
-                });
+        work(server -> Objects.requireNonNull(models.get(server)).likely()).forEach((server, work) -> {
+            for (int i = 0; i < work.length; i++) {
+                int entry = served(server).get(i);
+                if (caches == null || lookup(entry) == Lookup.MISS) {
+                    requests.add(entries.get(entry).logged().withDuration((long) work[i]));
+                }
+            }
+        });
         return requests;
     }
 

@@ -231,6 +231,7 @@ public final class TrafficReader {
 
     private KeyReader ofLog(TextStream input, LogOptions options) throws IOException {
         if (window != null
+                && !input.head().contains("\0")
                 && Sample.of(input.head()).content().stream().noneMatch(line -> line.matches(".*[\\s,;|].*"))) {
             throw new InvalidLineException(
                     1, "--simulate needs the time of each request: use an access log instead of a list of keys");
