@@ -21,13 +21,13 @@ import tools.jackson.databind.json.JsonMapper;
 final class LoggedNodesTest {
     private static final String NGINX =
             "192.0.2.1 - - [04/Mar/2026:10:00:00 +0000] \"GET / HTTP/1.1\" 200 100 \"-\" \"x\"";
-    private static final String HAPROXY =
-            "192.0.2.1:5000 [04/Mar/2026:10:00:00.000] edge %s 0/0/0/5/5 200 100 - - ---- 1/1/0/0/0 0/0 \"GET / HTTP/1.1\"";
-
     private static final List<String> ONE_POOL = lines(40, i -> NGINX + " ua=10.0.0." + (i % 4 == 0 ? 2 : 1) + ":80");
     private static final List<String> TWO_BACKENDS = lines(
             40,
-            i -> HAPROXY.formatted(List.of("web/a", "web/b", "web/b", "api/a").get(i % 4)));
+            i ->
+                    "192.0.2.1:5000 [04/Mar/2026:10:00:00.000] edge %s 0/0/0/5/5 200 100 - - ---- 1/1/0/0/0 0/0 \"GET / HTTP/1.1\""
+                            .formatted(
+                                    List.of("web/a", "web/b", "web/b", "api/a").get(i % 4)));
 
     @TempDir
     private Path directory;

@@ -42,41 +42,6 @@ final class RealCachePoolTest {
     /** The simulation starts in the middle of the log, and its server dies after a quarter of the rest. */
     private static final int FAILURE = REQUESTS * 5 / 8;
 
-    /** A full keys zone evicts its least recently used key. */
-    private static final String CACHE = """
-            daemon off; master_process off; pid pid; error_log error.log crit; events {}
-            http {
-              client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
-              proxy_cache_path store keys_zone=zone:32k;
-              server {
-                listen 127.0.0.1:%d; access_log off; add_header X-Cache $upstream_cache_status;
-                location / { proxy_pass http://127.0.0.1:%d; proxy_cache zone; proxy_cache_valid 1h; }
-              }
-            }
-            """;
-
-    private static final String HAPROXY = """
-            global
-              log stdout format raw local0 info
-              maxconn 2000
-            defaults
-              mode http
-              log global
-              option httplog
-              timeout connect 500ms
-              timeout client 30s
-              timeout server 30s
-              option redispatch 1
-            frontend edge
-              bind 127.0.0.1:%d
-              default_backend caches
-            backend caches
-              balance uri
-              hash-type consistent
-              %s
-              default-server check inter 500ms fall 2 weight 10
-            """;
-
     private record Response(boolean isHit, long nanos) {}
 
     @TempDir
@@ -139,11 +104,46 @@ final class RealCachePoolTest {
     }
 
     private String configuration(String setting) {
-        return HAPROXY.formatted(ports.get(CACHES), setting)
+        return """
+            global
+              log stdout format raw local0 info
+              maxconn 2000
+            defaults
+              mode http
+              log global
+              option httplog
+              timeout connect 500ms
+              timeout client 30s
+              timeout server 30s
+              option redispatch 1
+            frontend edge
+              bind 127.0.0.1:%d
+              default_backend caches
+            backend caches
+              balance uri
+              hash-type consistent
+              %s
+              default-server check inter 500ms fall 2 weight 10
+            """.formatted(ports.get(CACHES), setting)
                 + String.join(
                         "",
                         BalanceRun.lines(
                                 CACHES, cache -> "  server c" + cache + " 127.0.0.1:" + ports.get(cache) + "\n"));
+    }
+
+    /** Returns the configuration of a cache. A full keys zone evicts its least recently used key. */
+    private static String cache(int port, int origin) {
+        return """
+            daemon off; master_process off; pid pid; error_log error.log crit; events {}
+            http {
+              client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
+              proxy_cache_path store keys_zone=zone:32k;
+              server {
+                listen 127.0.0.1:%d; access_log off; add_header X-Cache $upstream_cache_status;
+                location / { proxy_pass http://127.0.0.1:%d; proxy_cache zone; proxy_cache_valid 1h; }
+              }
+            }
+            """.formatted(port, origin);
     }
 
     /** Sends the traffic through a new pool, in which a cache dies unless its number is negative. */
@@ -157,7 +157,7 @@ final class RealCachePoolTest {
                 Path own = Files.createDirectory(home.resolve(String.valueOf(cache)));
                 Files.writeString(
                         own.resolve("nginx.conf"),
-                        CACHE.formatted(ports.get(cache), origin.getAddress().getPort()));
+                        cache(ports.get(cache), origin.getAddress().getPort()));
                 caches.add(programs.start("nginx", "-p", own + "/", "-e", "error.log", "-c", "nginx.conf"));
                 LocalPrograms.await("nginx", () -> Files.exists(own.resolve("pid")));
             }

@@ -40,21 +40,6 @@ final class RealFleetTest {
     private static final int CONNECTIONS = 12;
     private static final int REQUESTS = 240;
 
-    private static final String COMMON = """
-            global
-              nbthread 1
-            defaults
-              mode http
-              timeout client 60s
-              timeout server 60s
-              timeout connect 20s
-              timeout check 20s
-              default-server inter 100ms
-            listen statistics
-              bind 127.0.0.1:%d
-              stats uri /stats
-            """;
-
     private final LocalPrograms programs;
     private final Path directory;
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -215,7 +200,8 @@ final class RealFleetTest {
     /** Returns the server lines of a backend. Their options may contain the server's name as {@code %s}. */
     private String lines(String servers, String options) {
         StringBuilder lines = new StringBuilder();
-        for (char server : servers.toCharArray()) {
+        for (int i = 0; i < servers.length(); i++) {
+            char server = servers.charAt(i);
             lines.append(" server %s 127.0.0.1:%d %s\n"
                     .formatted(server, serverPorts[SERVERS.indexOf(server)], options.formatted(server)));
         }
@@ -223,7 +209,20 @@ final class RealFleetTest {
     }
 
     private void start(String proxies) throws IOException {
-        Path file = Files.writeString(directory.resolve("real.conf"), COMMON.formatted(statisticsPort) + proxies);
+        Path file = Files.writeString(directory.resolve("real.conf"), """
+            global
+              nbthread 1
+            defaults
+              mode http
+              timeout client 60s
+              timeout server 60s
+              timeout connect 20s
+              timeout check 20s
+              default-server inter 100ms
+            listen statistics
+              bind 127.0.0.1:%d
+              stats uri /stats
+            """.formatted(statisticsPort) + proxies);
         programs.start("haproxy", "-db", "-f", file.toString());
     }
 
@@ -262,7 +261,8 @@ final class RealFleetTest {
      * @param rules the rules of the frontend, followed by their backends
      */
     private String measureHttp(String failing, String rules) throws Exception {
-        for (char server : SERVERS.toCharArray()) {
+        for (int i = 0; i < SERVERS.length(); i++) {
+            char server = SERVERS.charAt(i);
             programs.respond(
                     "127.0.0.1:" + serverPorts[SERVERS.indexOf(server)],
                     "HTTP/1.0 %d Status\r\nContent-Length: 1\r\n\r\n%s"

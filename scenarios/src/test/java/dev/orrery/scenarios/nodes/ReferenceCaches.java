@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.SequencedSet;
@@ -72,8 +73,9 @@ record ReferenceCaches(long seed, int size, int requests) {
         for (int number = -requests; number < requests; number++) {
             now -= StrictMath.log(random.nextDouble()) / RATE;
             while (!open.isEmpty() && open.peek().end <= now) {
-                SequencedSet<String> cache = caches.get(open.peek().server);
-                cache.addLast(open.remove().url);
+                Response ended = open.remove();
+                SequencedSet<String> cache = Objects.requireNonNull(caches.get(ended.server));
+                cache.addLast(ended.url);
                 if (cache.size() > size) {
                     cache.removeFirst();
                 }
