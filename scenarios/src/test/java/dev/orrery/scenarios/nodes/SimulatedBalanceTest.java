@@ -141,19 +141,6 @@ final class SimulatedBalanceTest {
                         .asLong());
     }
 
-    /** In these pools, a quarter of the requests take a millisecond, and nothing is shared. */
-    @ParameterizedTest
-    @ValueSource(longs = {30, 47})
-    void manyEqualDurationsAreNoBottleneck(long seed) throws IOException {
-        GeneratedPool pool = GeneratedPool.healthy(seed);
-
-        assertEquals(
-                0,
-                simulate(pool.configuration(), pool.log())
-                        .at("/simulation/brokenAssumptions")
-                        .size());
-    }
-
     @Test
     void cacheWithHalfHitsFits() throws IOException {
         // The median is a miss in the first half, and a hit in the second.

@@ -40,29 +40,7 @@ enum Assumption {
                 .reduce((inputs, input) -> inputs + "; " + input)
                 .ifPresent(inputs ->
                         broken.put(INPUTS_HONOURED, "The simulation cannot honour its input: " + inputs + "."));
-        List<LoggedRequest> work = comparison.pool.withoutWaiting();
-        if (comparison.pool.sharesAQueue()) {
-            broken.put(
-                    INDEPENDENT_SERVERS,
-                    "The servers share a bottleneck, such as a database, so adding a server will not help.");
-        } else if (!work.isEmpty()) {
-            RequestReader reader = comparison.settings.window().reader();
-            List<LoggedRequest> logged =
-                    comparison.entries.stream().map(ReplayWindow.Entry::logged).toList();
-            // The period to avoid lasts until the queue has drained.
-            LogFindings.slowPeriod(reader, work)
-                    .map(slow -> LogFindings.slowPeriod(reader, logged).orElse(slow))
-                    .ifPresent(slow -> broken.put(STEADY_SERVERS, "The servers were not steady. " + slow + "."));
-        }
-        ServerLog all = new ServerLog(comparison.entries.stream()
-                .map(entry -> new ServerLog.Visit(entry.at(), entry.duration()))
-                .toList());
-        if (!comparison.settings.window().isCoarse() && all.arrivalsWait()) {
-            broken.put(
-                    OPEN_ARRIVALS,
-                    "The clients seem to wait for their responses, as in a load test with a fixed number of users, so they would slow down"
-                            + " instead of overloading the pool. The effects of changes are therefore unknown.");
-        }
+        broken.putAll(brokenInLog(comparison.pool, comparison.entries, comparison.settings.window()));
         boolean isCold = comparison.baseline().hits().isTooCold();
         if (isCold) {
             broken.put(
@@ -76,6 +54,35 @@ enum Assumption {
                     KEYS_CAN_MOVE,
                     "The log does not show what a key costs on another server, so each latency with moved keys is only a lower bound."
                             + (isCold ? "" : " If the servers are caches, add --cache-size."));
+        }
+        return broken;
+    }
+
+    /** Returns the findings about the servers and the clients, which need no simulation. */
+    static Map<Assumption, String> brokenInLog(PoolModel pool, List<ReplayWindow.Entry> entries, ReplayWindow window) {
+        Map<Assumption, String> broken = new EnumMap<>(Assumption.class);
+        List<LoggedRequest> work = pool.withoutWaiting();
+        if (pool.sharesAQueue()) {
+            broken.put(
+                    INDEPENDENT_SERVERS,
+                    "The servers share a bottleneck, such as a database, so adding a server will not help.");
+        } else if (!work.isEmpty()) {
+            RequestReader reader = window.reader();
+            List<LoggedRequest> logged =
+                    entries.stream().map(ReplayWindow.Entry::logged).toList();
+            // The period to avoid lasts until the queue has drained.
+            LogFindings.slowPeriod(reader, work)
+                    .map(slow -> LogFindings.slowPeriod(reader, logged).orElse(slow))
+                    .ifPresent(slow -> broken.put(STEADY_SERVERS, "The servers were not steady. " + slow + "."));
+        }
+        ServerLog all = new ServerLog(entries.stream()
+                .map(entry -> new ServerLog.Visit(entry.at(), entry.duration()))
+                .toList());
+        if (!window.isCoarse() && all.arrivalsWait()) {
+            broken.put(
+                    OPEN_ARRIVALS,
+                    "The clients seem to wait for their responses, as in a load test with a fixed number of users, so they would slow down"
+                            + " instead of overloading the pool. The effects of changes are therefore unknown.");
         }
         return broken;
     }

@@ -1,4 +1,4 @@
-package dev.orrery.scenarios.nodes;
+package dev.orrery.reports.balance;
 
 import java.util.ArrayList;
 import java.util.Comparator;
