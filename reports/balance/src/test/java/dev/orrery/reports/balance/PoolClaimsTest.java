@@ -9,6 +9,7 @@ import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.nodes.NodeFile;
 import dev.orrery.reports.nodes.NodeGroup;
 import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
