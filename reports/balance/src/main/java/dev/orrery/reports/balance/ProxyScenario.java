@@ -263,7 +263,8 @@ record ProxyScenario(
 
     private FinishedRun execute(List<String> variant, Map<Integer, List<CacheEntry>> caches) {
         // The other arrivals bypass the parser, to save time.
-        String text = text(arrivals.subList(0, 1), 0);
+        // Only the measurements are used, so the threshold spares the run its search for keys that never recover.
+        String text = text(arrivals.subList(0, 1), 0) + "thresholds: {unavailable: '>= 0s'}\n";
         ScenarioReader.Reading reading = ScenarioReader.read(FILE, text, new Overrides(variant), Catalog.onClassPath());
         Scenario scenario = reading.scenario();
         if (scenario == null) {
