@@ -112,22 +112,24 @@ final class Backend implements Server, CpuDemand {
 
     @Override
     public void receive(NodeId from, Message message, Reply reply) {
-        if (message instanceof Connect) {
-            reply.with(message);
-        } else if (!(message instanceof Forward forward)) {
-            reply.with(traffic.failsRequest(host) ? error() : new Probe());
-        } else if (started.containsKey(forward.attempt())) {
+        switch (message) {
+            case Connect _ -> reply.with(message);
+            case Forward forward -> serve(forward, reply);
+            default -> reply.with(traffic.failsRequest(host) ? error() : new Probe());
+        }
+    }
+
+    private void serve(Forward forward, Reply reply) {
+        if (started.containsKey(forward.attempt())) {
             respond(forward, started.remove(forward.attempt()), reply);
-        } else if (traffic.isConnected(host.self(), forward.attempt())) {
-            if (failing.remove(forward.attempt()) || traffic.failsRequest(host)) {
-                reply.with(error());
-                return;
-            }
+        } else if (!traffic.isConnected(host.self(), forward.attempt())) {
+            reply.with(new Reset(forward.attempt() + 1));
+        } else if (failing.remove(forward.attempt()) || traffic.failsRequest(host)) {
+            reply.with(error());
+        } else {
             // Without a CPU model, work still takes time, but nothing waits for it.
             Lookup lookup = cache.lookUp(forward.request());
             host.after("work", workNanos(forward, lookup, 0), () -> respond(forward, lookup, reply));
-        } else {
-            reply.with(new Reset(forward.attempt() + 1));
         }
     }
 
