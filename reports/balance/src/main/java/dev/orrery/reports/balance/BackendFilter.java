@@ -16,7 +16,6 @@ import dev.orrery.reports.text.Format;
 import dev.orrery.sim.history.ControlCharacters;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -36,8 +35,8 @@ final class BackendFilter {
     /** The servers in the log, by their configured names if they have one. */
     final LoggedServers logged = new LoggedServers();
 
-    /** The number of requests for each address that the configuration does not list. */
-    private final Map<String, Long> unlisted = new LinkedHashMap<>();
+    /** The number of requests for addresses that the configuration does not list. */
+    private long unlisted;
 
     /** The configured name for a logged server, or else the logged name. */
     final Memo<String> serverOf;
@@ -96,7 +95,7 @@ final class BackendFilter {
             logged.add(server, owner(key));
         }
         if (!servers.containsKey(server) && !hasPool && !isBlind && !isRejected) {
-            unlisted.merge(server, 1L, Long::sum);
+            unlisted++;
         }
         return true;
     }
@@ -124,11 +123,11 @@ final class BackendFilter {
         Map<String, String> names = logged.distinctNames(
                 addresses, address -> group.hostNameAt(address).or(() -> logged.ownerOfKeys(address)));
         if (names.size() < addresses.size() && areTheServers(addresses, chosen)) {
-            unlisted.keySet().removeAll(addresses);
+            unlisted -= logged.requests(addresses);
             return new Resolved(chosen.at(List.copyOf(addresses)), Map.of());
         }
+        unlisted -= logged.requests(names.keySet());
         logged.rename(names);
-        unlisted.keySet().removeAll(names.keySet());
         return new Resolved(chosen, names);
     }
 
@@ -191,9 +190,8 @@ final class BackendFilter {
         if (kept > 0 && group.unlogged() != null) {
             warnings.add(group.unlogged());
         }
-        long unknown = unlisted.values().stream().mapToLong(count -> count).sum();
-        if (unknown > tolerated) {
-            warnings.add("counted " + Format.count(unknown, "request")
+        if (unlisted > tolerated) {
+            warnings.add("counted " + Format.count(unlisted, "request")
                     + " for addresses that the configuration does not list."
                     + " If they belong to another upstream, filter the log");
         }

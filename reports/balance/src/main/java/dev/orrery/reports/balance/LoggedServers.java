@@ -50,6 +50,11 @@ final class LoggedServers {
         return requests;
     }
 
+    /** Returns the number of requests of some logged servers together. */
+    long requests(Set<String> names) {
+        return names.stream().map(servers::get).mapToLong(seen -> seen.requests).sum();
+    }
+
     /** Returns the number of requests whose owner is known, on some servers. */
     long compared(Predicate<String> included) {
         return servers.entrySet().stream()
