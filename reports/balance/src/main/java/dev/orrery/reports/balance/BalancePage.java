@@ -34,7 +34,9 @@ final class BalancePage {
         tables = new BalanceTables(analysis);
         plots = new BalancePlots(analysis);
         SimulationReport simulation = report.simulation();
-        page = new PageFrame("Load-balance report", simulation == null ? report.subject() : simulation.subject());
+        page = new PageFrame(
+                "Load-balance report",
+                simulation == null ? report.subject() : simulation.text().subject());
     }
 
     String html() {
@@ -100,23 +102,24 @@ final class BalancePage {
     }
 
     private void simulation(SimulationReport simulation) {
-        List<String> conclusion = simulation.conclusion();
+        List<String> conclusion = simulation.text().conclusion();
         page.headline(conclusion.getFirst());
         conclusion.stream()
                 .skip(1)
                 .forEach(sentence ->
                         page.markup().open("p").element("strong", sentence).close());
-        simulation.keyNumbers().forEach((name, value) -> page.tile(name, value, "with your policy"));
+        simulation.text().keyNumbers().forEach((name, value) -> page.tile(name, value, "with your policy"));
         page.lead("what-if", "What if");
-        page.table(simulation.whatIfTable());
+        page.table(simulation.tables().whatIf());
         simulation.plots().originLoad().ifPresent(page::chart);
         page.lead("simulation", "Each policy under each condition");
-        if (simulation.claims().size() > 1) {
+        if (simulation.hasPredictions()) {
             page.chart(simulation.plots().latency());
         }
-        page.table(simulation.table());
+        page.table(simulation.tables().all());
         page.section("assumptions", "Model and fit");
         simulation
+                .text()
                 .basis()
                 .forEach((name, lines) -> page.markup()
                         .open("p")

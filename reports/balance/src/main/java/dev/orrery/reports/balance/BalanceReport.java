@@ -114,7 +114,7 @@ public final class BalanceReport {
 
     private String recommend() {
         if (simulation != null) {
-            return simulation.conclusion().getLast();
+            return simulation.text().conclusion().getLast();
         } else if (!origin.doubts().isEmpty()) {
             return "Resolve the warning about the input first, because the real servers may have another load.";
         } else if (analysis.input.hashesThroughout()) {
@@ -397,7 +397,7 @@ public final class BalanceReport {
             List<Plot> plots = new ArrayList<>(placesKeys() ? new BalancePlots(analysis).all() : List.of());
             plots.addAll(ofRing);
             if (simulation != null) {
-                draft.write("simulation.csv", simulation.sheet().csv());
+                draft.write("simulation.csv", simulation.tables().sheet().csv());
                 draft.write(ProxyScenario.FILE, simulation.scenario());
                 plots.add(simulation.plots().latency());
                 simulation.plots().originLoad().ifPresent(plots::add);

@@ -143,6 +143,24 @@ public final class PolicyComparison {
         return results.getFirst();
     }
 
+    /** Returns whether a result is for the present policy and configuration. */
+    boolean isOwn(Prediction row) {
+        return row.policy().equals(own().name()) && !row.condition().equals(PLANNED);
+    }
+
+    /** Returns the change that a result stands for, if it differs from the baseline in one way. */
+    String change(Prediction row) {
+        String victim = victim(own().name());
+        return switch (row.condition()) {
+            case SLOW -> victim + " is " + ProxyScenario.SLOWDOWN + "x slower";
+            case DEAD -> victim + " dies";
+            case FAILING -> victim + " fails " + ProxyScenario.ERROR_PERCENT + "%";
+            case ADDED -> added.name() + " joins";
+            case PLANNED -> row.condition();
+            default -> row.equals(baseline()) ? "no change" : describe(row.policy());
+        };
+    }
+
     /** Returns the policy that wrote the log. It differs from the user's policy if an option replaces it by hashing. */
     Policy logged() {
         String configured = input.group().rules().options().get("policy");

@@ -115,4 +115,9 @@ record Prediction(String condition, String policy, List<Run> runs, double cold) 
     boolean isShownWorseThan(Prediction other) {
         return !failsNoMoreThan(other) || likely().p99() > NEAR * other.likely().p99();
     }
+
+    /** Returns the workers with which the busiest server is not overloaded. */
+    long workersNeeded() {
+        return 1 + (long) likely().busyWorkers();
+    }
 }

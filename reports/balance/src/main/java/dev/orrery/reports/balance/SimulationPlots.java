@@ -16,10 +16,10 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /** The charts of {@code balance --simulate}. */
-record SimulationPlots(PolicyComparison comparison, SimulationReport report) {
+record SimulationPlots(PolicyComparison comparison, KnownResults known) {
     /** Draws p99 by condition and policy. An overloaded row is hatched, because its height only shows the length of the log. */
     BarPlot latency() {
-        List<Prediction> claims = report.claims().stream()
+        List<Prediction> claims = known.claims().stream()
                 .filter(result -> !result.condition().equals(PolicyComparison.PLANNED))
                 .toList();
         boolean knowsCapacity = comparison.pool.knowsCapacity();
@@ -44,7 +44,7 @@ record SimulationPlots(PolicyComparison comparison, SimulationReport report) {
         boolean isWide = range.getMin() > 0 && range.getMax() > 20 * range.getMin();
         return new BarPlot(
                 "simulation",
-                (!report.hasModel()
+                (!known.hasModel()
                                 ? "No prediction: p99 of a rejected model,"
                                 : knowsCapacity ? "Predicted p99" : "Lower bound of p99")
                         + " by policy"
@@ -59,13 +59,13 @@ record SimulationPlots(PolicyComparison comparison, SimulationReport report) {
     /** Draws the origin load after each change that moves keys, if it is known. */
     Optional<LinePlot> originLoad() {
         List<Line> lines = new ArrayList<>();
-        for (Prediction row : report.whatIfs()) {
+        for (Prediction row : known.whatIfs()) {
             List<OriginRequests.Point> points = comparison.originLoad(row);
             if (List.of(PolicyComparison.DEAD, PolicyComparison.ADDED, PolicyComparison.PLANNED)
                             .contains(row.condition())
                     && !points.isEmpty()) {
                 lines.add(Line.of(
-                        report.name(row),
+                        comparison.change(row),
                         Stroke.MEASURED,
                         points,
                         point -> point.nanos() / 1e9,

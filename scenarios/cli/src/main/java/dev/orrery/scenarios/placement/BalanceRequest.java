@@ -196,7 +196,7 @@ public record BalanceRequest(
         SimulationReport simulation = new SimulationReport(
                 new PolicyComparison(resolved, keys, simulated, caches, activities.apply("simulating")), uncertainties);
         return new BalanceReport(
-                analysis, limits, origin.warning(simulation.warnings()), simulation, observed, hitRates);
+                analysis, limits, origin.warning(simulation.text().warnings()), simulation, observed, hitRates);
     }
 
     private BalanceReport.Origin origin(

@@ -34,8 +34,8 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         ending.add(TextLayout.field("report", page.toString()));
         ending.addAll(conclusion());
         if (!output.quiet()) {
-            List<String> heading =
-                    List.of("balance  " + (simulation == null ? report.subject() : simulation.subject()));
+            List<String> heading = List.of("balance  "
+                    + (simulation == null ? report.subject() : simulation.text().subject()));
             output.print(heading);
             output.print(output.verbose() ? everything() : firstScreen(MAX_LINES - height(heading) - height(ending)));
         }
@@ -54,7 +54,9 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         SimulationReport simulation = report.simulation();
         List<String> lines = new ArrayList<>();
         if (simulation != null) {
-            (output.quiet() || output.verbose() ? simulation.headlines() : simulation.conclusion())
+            (output.quiet() || output.verbose()
+                            ? simulation.text().headlines()
+                            : simulation.text().conclusion())
                     .forEach(line -> lines.add(symbols.strong(line)));
         } else {
             lines.add(symbols.strong(report.headline()));
@@ -81,10 +83,10 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         if (simulation != null) {
             fields.put(
                     "fit",
-                    simulation.basis().getOrDefault("fit", List.of()).stream()
+                    simulation.text().basis().getOrDefault("fit", List.of()).stream()
                             .limit(1)
                             .toList());
-            return withFields(cut(simulation.whatIfTable(), room - 2), fields, room);
+            return withFields(cut(simulation.tables().whatIf(), room - 2), fields, room);
         } else if (!report.hitRates().isEmpty()) {
             fields.put("input", report.notes());
             List<String> tables = new ArrayList<>(lines(report.hitRates().getFirst(), 1));
@@ -139,8 +141,8 @@ public record BalanceSummary(BalanceReport report, CommandOutput output) {
         TextLayout.addField(lines, "assumed", report.assumptions());
         List<List<String>> parts = new ArrayList<>();
         if (simulation != null) {
-            lines.addAll(lines(simulation.basis()));
-            parts.add(lines(simulation.table(), 3));
+            lines.addAll(lines(simulation.text().basis()));
+            parts.add(lines(simulation.tables().all(), 3));
         } else if (report.placesKeys()) {
             parts.add(lines(report.nodes(Integer.MAX_VALUE), 1));
             parts.add(lines(report.balance(), 1));
