@@ -55,6 +55,11 @@ public final class GroupInvariant implements Invariant {
     }
 
     @Override
+    public boolean isLiveness() {
+        return sample.isLiveness();
+    }
+
+    @Override
     public boolean concerns(Process process) {
         return process instanceof RaftGroups;
     }

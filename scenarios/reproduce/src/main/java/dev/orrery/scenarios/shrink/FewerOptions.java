@@ -8,6 +8,7 @@ import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.language.keys.ScenarioWriter;
+import dev.orrery.scenarios.run.play.Deadlines;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.driver.DriverConfig;
 import dev.orrery.sim.system.Option;
@@ -32,19 +33,27 @@ final class FewerOptions {
     private FewerOptions() {}
 
     static Scenario reduce(Scenario scenario, Oracle oracle) {
+        // The time to recover after a heal was chosen for these options. With other timeouts, even a fixed system could
+        // miss it.
+        if (scenario.faults().heal() != null
+                && Deadlines.isLiveness(scenario, oracle.wanted().check())) {
+            return withFewerWorkloadOptions(scenario, oracle);
+        }
         Scenario least = reduce(
                 scenario.system().provider().options(),
                 scenario.system().options(),
                 options -> reread(scenario.withSystem(scenario.system().withOptions(options))),
                 oracle::fails);
-        return withoutClientSettings(
-                reduce(
-                        least.workload().provider().options(),
-                        least.workload().options(),
-                        options -> reread(least.withWorkload(least.workload().withOptions(options))),
-                        candidate -> workloadChecks(candidate).containsAll(workloadChecks(least))
-                                && oracle.fails(candidate)),
-                oracle);
+        return withoutClientSettings(withFewerWorkloadOptions(least, oracle), oracle);
+    }
+
+    private static Scenario withFewerWorkloadOptions(Scenario scenario, Oracle oracle) {
+        return reduce(
+                scenario.workload().provider().options(),
+                scenario.workload().options(),
+                options -> reread(scenario.withWorkload(scenario.workload().withOptions(options))),
+                candidate ->
+                        workloadChecks(candidate).containsAll(workloadChecks(scenario)) && oracle.fails(candidate));
     }
 
     /** Returns a scenario as its file would give it, because checks and some defaults follow from the options. */

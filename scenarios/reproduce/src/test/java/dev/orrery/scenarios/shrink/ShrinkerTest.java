@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.brittle.Brittle;
+import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.regression.CaseReplay;
 import dev.orrery.scenarios.regression.SavedCase;
@@ -231,6 +232,27 @@ final class ShrinkerTest {
                 .result();
         assertEquals(shrunk.run().result().extent().digest(), result.extent().digest());
         assertEquals(Optional.of(shrunk.signature()), Signature.of(result));
+    }
+
+    @Test
+    void stallAfterAHealKeepsTheTimeoutsThatItsDeadlineWasChosenFor() {
+        String text = """
+                name: stuck
+                system: {name: multi-paxos-kv, nodes: 3, options: {mutant: P15, heartbeat: 40ms}}
+                duration: 3s
+                workload: {name: register, rate: 5/s}
+                faults: [{partition: n3, at: 1s, for: 500ms}]
+                heal: {at: 2s, converge-within: 500ms}
+                checks: [replicas-catch-up]
+                """;
+        Subject stuck = Subject.of(ScenarioReader.read("stuck.yaml", text).scenario(), text);
+
+        ShrinkResult shrunk =
+                Shrinker.shrink(stuck, new Seed(1), 100, Progress.NONE).orElseThrow();
+
+        assertTrue(
+                shrunk.subject().text().contains("heartbeat: 40ms"),
+                shrunk.subject().text());
     }
 
     @Test

@@ -98,4 +98,10 @@ abstract class FileInvariant extends BundledInvariant {
         isHealed = true;
         within = withinNanos;
     }
+
+    /** These invariants use the heal only to wait for repairs. */
+    @Override
+    public boolean isLiveness() {
+        return false;
+    }
 }
