@@ -126,8 +126,9 @@ public record FailureFolders(ScenarioArgument argument, Path base, Progress prog
 
     /**
      * Shrinks the shortest run of each failure, and saves it as a case unless the directory has a case that fails in the same way.
+     * If the shrinking of that case stopped early, it continues.
      *
-     * @param saved receives each new file
+     * @param saved receives each new or changed file
      * @param notes receives a sentence for each failure that already has a case
      */
     public void saveCases(Summary summary, Path directory, Consumer<Path> saved, Consumer<String> notes)
@@ -138,12 +139,15 @@ public record FailureFolders(ScenarioArgument argument, Path base, Progress prog
                 if (progress.isCancelled() || failure.signature().isCrash()) {
                     continue;
                 }
-                if (cases.contains(failure.signature())) {
-                    notes.accept("no case was saved for " + failure.signature().check() + ", because " + directory
-                            + " has one that fails in the same way");
-                } else {
+                Optional<Path> known = cases.find(failure.signature());
+                if (known.isEmpty()) {
                     cases.save(argument.subject(), new Seed(failure.shortest()), Shrinker.DEFAULT_MAX_RUNS, progress)
                             .ifPresent(saved);
+                } else if (Corpus.finish(known.get(), Shrinker.DEFAULT_MAX_RUNS, progress)) {
+                    saved.accept(known.get());
+                } else {
+                    notes.accept("no case was saved for " + failure.signature().check() + ", because " + directory
+                            + " has one that fails in the same way");
                 }
             }
         } catch (CancellationException interrupted) {

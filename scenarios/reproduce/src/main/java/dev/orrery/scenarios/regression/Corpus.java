@@ -79,16 +79,36 @@ public final class Corpus {
         return String.format(Locale.ROOT, "%06x", Mix.hash(signature.shape()) >>> 40);
     }
 
-    /** Returns whether a case with this signature exists, so that it need not be shrunk and saved again. */
-    public boolean contains(Signature signature) throws IOException {
+    /** Returns the file of a case with a signature, so that the failure need not be shrunk and saved again. */
+    public Optional<Path> find(Signature signature) throws IOException {
         for (Path file : files()) {
             if (savedIn(file)
                     .filter(saved -> saved.signature().matches(signature) || isReworded(saved, signature))
                     .isPresent()) {
-                return true;
+                return Optional.of(file);
             }
         }
-        return false;
+        return Optional.empty();
+    }
+
+    /**
+     * Continues to shrink a case whose shrinking stopped early, and replaces its file.
+     *
+     * @return false if the case is minimal already, or no longer fails in the same way
+     * @throws java.util.concurrent.CancellationException if the progress cancels the first run
+     */
+    public static boolean finish(Path file, int maxRuns, Progress progress) throws IOException, FolderException {
+        SavedCase saved = savedIn(file).orElse(null);
+        Subject subject = saved == null ? null : saved.subject();
+        if (saved == null || subject == null || SavedCase.isMinimal(subject.text())) {
+            return false;
+        }
+        Optional<ShrinkResult> shrunk = Shrinker.shrink(subject, saved.seed(), maxRuns, progress)
+                .filter(result -> result.signature().matches(saved.signature()));
+        if (shrunk.isPresent()) {
+            OutputFile.write(file, OutputKind.CORPUS, SavedCase.text(shrunk.get(), file));
+        }
+        return shrunk.isPresent();
     }
 
     private static Optional<SavedCase> savedIn(Path file) throws IOException {

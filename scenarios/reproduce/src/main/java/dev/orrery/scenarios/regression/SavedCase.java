@@ -62,13 +62,15 @@ public record SavedCase(
     private static final String STORY_LINE = "#   ";
     private static final String TITLE =
             "# A failing run, minimized by `orrery shrink`. Use `orrery replay` to check whether it still fails.";
+    private static final String UNFINISHED_TITLE =
+            "# A failing run whose shrinking stopped early. `orrery shrink` continues it, and `orrery replay` checks it.";
 
     /** Keeps a copy of the list. */
     public SavedCase {
         story = List.copyOf(story);
     }
 
-    /** Returns the text of the file for a minimal case. */
+    /** Returns the text of the file for a case. */
     public static String text(ShrinkResult shrunk) {
         return text(shrunk, 0);
     }
@@ -79,7 +81,7 @@ public record SavedCase(
      * @param searched the number of seeds up to the failed seed; 0 if that seed was chosen
      */
     public static String text(ShrinkResult shrunk, int searched) {
-        StringBuilder text = new StringBuilder(TITLE).append('\n');
+        StringBuilder text = new StringBuilder(shrunk.atFixedPoint() ? TITLE : UNFINISHED_TITLE).append('\n');
         comment(text, "check", shrunk.signature().check());
         comment(text, "signature", shrunk.signature().shape());
         comment(
@@ -138,6 +140,11 @@ public record SavedCase(
     public static String inheriting(Scenario similar, String savedCase) {
         String text = ScenarioWriter.write(similar);
         return text + Origin.in(savedCase).map(origin -> origin.comments(text)).orElse("");
+    }
+
+    /** Returns whether a text is a case whose shrinking has finished. */
+    public static boolean isMinimal(String text) {
+        return isMeantAsCase(text) && !text.contains(UNFINISHED_TITLE);
     }
 
     /** Returns whether a text has any part of a case's header, even if it is not valid. */

@@ -51,9 +51,23 @@ final class CorpusTest {
                 corpus.files().get(0).getFileName().toString());
         SavedCase read = Corpus.read(corpus.files().get(0));
         assertEquals("unbroken: <node> is broken", read.signature().toString());
-        assertTrue(corpus.contains(read.signature()));
+        assertTrue(corpus.find(read.signature()).isPresent());
         assertEquals(new Seed(7), read.seed());
         assertFalse(read.story().isEmpty());
+    }
+
+    @Test
+    void caseIsMinimalOnlyOnceItsShrinkingIsFinished() throws Exception {
+        Path file = new Corpus(folder)
+                .save(Brittle.subject("overtaking"), new Seed(7), 2, Progress.NONE)
+                .orElseThrow();
+        assertFalse(SavedCase.isMinimal(Files.readString(file)));
+
+        assertTrue(Corpus.finish(file, MAX_RUNS, Progress.NONE));
+
+        assertTrue(SavedCase.isMinimal(Files.readString(file)));
+        assertEquals(Outcome.STILL_FAILS, replay(Files.readString(file)).outcome());
+        assertFalse(Corpus.finish(file, MAX_RUNS, Progress.NONE));
     }
 
     @Test
