@@ -111,29 +111,35 @@ final class ViewerIndex {
         for (PackedTrace.Violation violation :
                 run.result().system().isTestedByCommands() ? List.<PackedTrace.Violation>of() : trace.violations()) {
             if (JsonReader.read("{" + violation.what() + "}") instanceof Map<?, ?> what) {
-                seen.add(String.valueOf(what.get("prop")));
-                violations.add(violation(
-                        String.valueOf(what.get("prop")),
-                        String.valueOf(what.get("msg")),
-                        violation.at(),
-                        violation.event()));
+                String property = String.valueOf(what.get("prop"));
+                // A check of the history runs last, so its event is at the end of the trace instead of in the step that
+                // it blames.
+                if (run.result().checks().stream()
+                        .noneMatch(check -> check.name().equals(property)
+                                && !check.operations().isEmpty()
+                                && at(run, check) < violation.at())) {
+                    seen.add(property);
+                    violations.add(violation(
+                            property, String.valueOf(what.get("msg")), violation.at(), violation.event(), null));
+                }
             }
         }
         for (CheckVerdict check : run.result().checks()) {
             if (check.verdict() == Verdict.FAIL && !seen.contains(check.name())) {
-                violations.add(violation(check.name(), check.message(), at(run, check), null));
+                violations.add(violation(check.name(), check.message(), at(run, check), null, check.step()));
             }
         }
         return violations;
     }
 
     private static Map<String, @Nullable Object> violation(
-            String property, String message, long at, @Nullable Long event) {
+            String property, String message, long at, @Nullable Long event, @Nullable Long step) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("property", property);
         values.put("message", message);
         values.put("at", at);
         values.put("event", event);
+        values.put("step", step);
         return values;
     }
 

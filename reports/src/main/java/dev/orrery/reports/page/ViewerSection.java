@@ -2,6 +2,7 @@ package dev.orrery.reports.page;
 
 import dev.orrery.reports.text.Markup;
 import dev.orrery.reports.trace.PackedTrace;
+import dev.orrery.scenarios.output.KeyStepsFile;
 import dev.orrery.scenarios.output.SavedRun;
 import dev.orrery.scenarios.result.Verdict;
 import java.util.List;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Section with the viewer, or with the command that records a trace for it. */
 final class ViewerSection {
-    private static final Pattern STEP = Pattern.compile("( {0,8})(\\d+)( .*)");
+    private static final Pattern STEP = Pattern.compile("(\\*? {0,10})(\\d+)( .*)");
 
     private ViewerSection() {}
 
@@ -30,8 +31,9 @@ final class ViewerSection {
             Markup page = hasFailed ? frame.lead("viewer", "Trace viewer") : frame.section("viewer", "Trace viewer");
             if (!keySteps.isEmpty()) {
                 writeKeySteps(page, keySteps);
-            } else if (hasFailed && run.insight().log().isEmpty()) {
-                Section.note(page, "For the key steps, use the Explain command above.");
+            }
+            if (hasFailed && run.insight().log().isEmpty() && !KeyStepsFile.hasSuspects(keySteps)) {
+                Section.note(page, "To look for the faulty step, use the Explain command above.");
             }
             page.raw(PageResources.viewer());
             page.open("noscript").element("p", "The viewer needs JavaScript.").close();
@@ -42,13 +44,16 @@ final class ViewerSection {
     /** Writes the lines, with a link to the viewer in each line that starts a step. */
     private static void writeKeySteps(Markup page, List<String> lines) {
         page.open("details", "class", "key-steps", "open", "open")
-                .element("summary", "Key steps")
+                .element(
+                        "summary",
+                        KeyStepsFile.hasSuspects(lines) ? "Suspect steps (press S) and key steps" : "Key steps")
                 .open("pre");
         for (String line : lines) {
             Matcher step = STEP.matcher(line);
             if (step.matches()) {
+                String kind = line.startsWith(KeyStepsFile.SUSPECT) ? "suspect" : "step";
                 page.text(step.group(1))
-                        .element("a", step.group(2), "href", "#step=" + step.group(2))
+                        .element("a", step.group(2), "class", kind, "href", "#step=" + step.group(2))
                         .text(step.group(3) + "\n");
             } else {
                 page.text(line + "\n");

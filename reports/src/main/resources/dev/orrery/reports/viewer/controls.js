@@ -37,6 +37,7 @@ function control(viewer, comparison) {
     ArrowUp: event => viewer.step(event.shiftKey ? -10 : -1), ArrowLeft: event => viewer.step(event.shiftKey ? -10 : -1),
     Home: actions.first, End: actions.last, " ": play, Enter: cause,
     v: () => viewer.violation(1), V: () => viewer.violation(-1),
+    s: () => viewer.suspect(1), S: () => viewer.suspect(-1),
     c: () => viewer.choosePast(pasts[(pasts.indexOf(byId("past").value) + 1) % pasts.length]),
     h: () => viewer.choose({ routine: !viewer.filter.chosen.routine }),
     k: () => viewer.choose({ clients: !viewer.filter.chosen.clients }),

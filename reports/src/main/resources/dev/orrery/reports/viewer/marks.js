@@ -1,5 +1,8 @@
 // The diagram with its steps and their messages.
 class StepDiagram extends Diagram {
+  /** @type {number[]} The numbers of the suspect steps, the likeliest first. */
+  suspects = [];
+
   drawRows() {
     this.labelWidths = new Map(); // By step, of the label to the right of its dot.
     for (const row of this.view.rows) this.drawMessages(row);
@@ -130,6 +133,12 @@ class StepDiagram extends Diagram {
     pen.arc(column.x, y, chosen ? 5.5 : 3.6, 0, 7);
     pen.stroke();
     pen.fill();
+    if (this.suspects.includes(step.number)) {
+      pen.strokeStyle = colours.vermilion;
+      pen.beginPath();
+      pen.arc(column.x, y, 8.5, 0, 7);
+      pen.stroke();
+    }
     if (!this.dense(step, y)) this.drawWords(step, column, y);
   }
 

@@ -24,6 +24,7 @@ class Viewer {
     this.states = new States(this.trace);
     this.words = new Words(this.trace, index.faults);
     this.diagram = new StepDiagram(this.canvas, index, this.view, this.states, this.words);
+    this.diagram.suspects = run.isOfThisPage ? suspectSteps() : [];
     this.details = new Details(index, this.trace, this.states, this.words, id => this.go(id));
     this.ring = new Ring(index, this.trace, this.states, this.diagram, node => this.lastOf([node]));
     this.strip = new Strip(byId("strip"), index, this.diagram);
@@ -226,7 +227,19 @@ class Viewer {
   }
 
   showViolation(violation) {
-    return violation.event ? this.go(violation.event, { centered: true }) : this.goTo(violation.at);
+    if (violation.event) return this.go(violation.event, { centered: true });
+    return violation.step ? this.goToStep(violation.step) : this.goTo(violation.at);
+  }
+
+  /**
+   * Shows the next likeliest suspect step (direction 1) or the previous one (-1), starting over at the end.
+   * @param {1 | -1} direction
+   */
+  suspect(direction) {
+    const { suspects } = this.diagram;
+    if (suspects.length === 0) return;
+    const shown = suspects.indexOf(this.selected.step.number);
+    this.goToStep(suspects[shown < 0 ? 0 : (shown + direction + suspects.length) % suspects.length]);
   }
 
   async goToStep(number) {
@@ -238,6 +251,11 @@ class Viewer {
     const shown = this.filter.shows(step, this.trace) ? step : this.view.next(step, -1) ?? step;
     this.select(shown.events[0], false);
   }
+}
+
+/** Returns the numbers of the steps that the list of key steps marks as suspects, the likeliest first. */
+function suspectSteps() {
+  return [...new Set([...document.querySelectorAll(".key-steps a.suspect")].map(link => Number(link.textContent)))];
 }
 
 /** @template {string} Id @param {Id} id */

@@ -3,11 +3,15 @@ package dev.orrery.scenarios.campaign;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.example.replicated.QuorumStore;
+import dev.orrery.scenarios.language.keys.Catalog;
+import dev.orrery.sim.system.SystemProvider;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
@@ -23,7 +27,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
 
-/** A copy of the algorithms in which some class files are replaced, and in which a planted bug can be switched off during a run. */
+/** A copy of the algorithms and of {@link QuorumStore}, in which some class files are replaced, and in which a planted bug can be switched off during a run. */
 public final class EditedAlgorithms extends ClassLoader {
     static final ThreadLocal<Boolean> PLANTED = ThreadLocal.withInitial(() -> true);
 
@@ -38,8 +42,11 @@ public final class EditedAlgorithms extends ClassLoader {
     /** Compiles one class with a replacement in its source. */
     static EditedAlgorithms compile(String className, String before, String after, Path directory) throws IOException {
         String file = className.replace('.', '/') + ".java";
-        Path core = Path.of("../algorithms/src/main/java", file);
-        Path source = Files.exists(core) ? core : Path.of("../algorithms/extras/src/main/java", file);
+        Path source = Stream.of("../algorithms/src/main/java", "../algorithms/extras/src/main/java", "src/test/java")
+                .map(root -> Path.of(root, file))
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow();
         String text = Files.readString(source);
         assertTrue(text.contains(before), source + " no longer contains " + before);
         Path edited = Files.writeString(
@@ -61,6 +68,16 @@ public final class EditedAlgorithms extends ClassLoader {
         return new EditedAlgorithms(directory);
     }
 
+    /** Returns the systems of a copy. */
+    static Catalog catalog(ClassLoader copy) {
+        try {
+            return Catalog.of(copy).with((SystemProvider)
+                    copy.loadClass(QuorumStore.class.getName()).getConstructor().newInstance());
+        } catch (ReflectiveOperationException missing) {
+            throw new LinkageError("the copy has no store", missing);
+        }
+    }
+
     public static boolean isPlanted() {
         return PLANTED.get();
     }
@@ -78,11 +95,11 @@ public final class EditedAlgorithms extends ClassLoader {
 
     @Override
     protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (!name.startsWith("dev.orrery.algorithms.") || findLoadedClass(name) != null) {
+        if (!name.matches("(dev.orrery.algorithms|com.example.replicated)\\..*") || findLoadedClass(name) != null) {
             return super.loadClass(name, resolve);
         }
         ClassNode type = read(name.replace('.', '/'));
-        if (type.superName.endsWith("Rules") && name.matches(".*(Bugs|Mutants)\\$.*")) {
+        if (type.superName.matches(".*(Rules|Hooks)") && name.matches(".*(Bugs|Mutants)\\$.*")) {
             for (MethodNode method : type.methods) {
                 if (!method.name.startsWith("<")
                         && (method.access & Opcodes.ACC_PRIVATE) == 0
@@ -100,7 +117,7 @@ public final class EditedAlgorithms extends ClassLoader {
     private boolean declares(String rules, MethodNode method) throws ClassNotFoundException {
         ClassNode type = read(rules);
         return type.methods.stream().anyMatch(each -> each.name.equals(method.name) && each.desc.equals(method.desc))
-                || (type.superName.endsWith("Rules") && declares(type.superName, method));
+                || (type.superName.matches(".*(Rules|Hooks)") && declares(type.superName, method));
     }
 
     private ClassNode read(String name) throws ClassNotFoundException {

@@ -1,16 +1,18 @@
 package dev.orrery.scenarios.campaign;
 
+import com.example.replicated.QuorumStore;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.explain.SuspectLines;
 import dev.orrery.scenarios.explain.Timeline;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
 import dev.orrery.scenarios.regression.InvalidCaseException;
 import dev.orrery.scenarios.regression.SavedCase;
-import dev.orrery.scenarios.result.Signature;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Runs;
 import dev.orrery.scenarios.run.Subject;
+import dev.orrery.scenarios.run.observe.FieldState;
 import dev.orrery.scenarios.run.observe.Recording;
 import dev.orrery.scenarios.run.observe.RunOptions;
 import dev.orrery.sim.Observer;
@@ -18,8 +20,11 @@ import dev.orrery.sim.Progress;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.system.SystemProvider;
 import dev.orrery.sim.trace.TraceStep;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 
@@ -28,8 +33,35 @@ import java.util.Objects;
  *
  * @param text the case's file
  * @param catalog the systems with the bug
+ * @param switchable the same systems, in which {@link EditedAlgorithms#PLANTED} switches the bug off
  */
-record KnownBug(String name, String text, Catalog catalog) {
+record KnownBug(String name, String text, Catalog catalog, Catalog switchable) {
+    /** For each edit, its case and a file with four lines: the class, the old text, the new text and a description. */
+    static final Path EDITS = Path.of("src/test/resources/dev/orrery/scenarios/campaign/edits");
+
+    /** Returns a planted bug, whose case is in a file. */
+    static KnownBug planted(String code, Path file) throws IOException {
+        Catalog systems = EditedAlgorithms.catalog(new EditedAlgorithms(file.resolveSibling("no-classes")));
+        return new KnownBug(code, Files.readString(file), Catalog.onClassPath(), systems);
+    }
+
+    /** Compiles an edit of the source into a directory. The product sees it without a switch. */
+    static KnownBug edited(String code, Path directory) throws IOException {
+        List<String> edit = Files.readAllLines(EDITS.resolve(code + ".txt"));
+        String before = edit.get(1);
+        String after = edit.get(2);
+        String isPlanted = EditedAlgorithms.class.getName() + ".isPlanted()";
+        String either = before.endsWith(";")
+                ? "if (%s) { %s } else { %s }".formatted(isPlanted, after, before)
+                : "(%s ? (%s) : (%s))".formatted(isPlanted, after, before);
+        return new KnownBug(
+                code,
+                Files.readString(EDITS.resolve(code + ".yaml")),
+                EditedAlgorithms.catalog(EditedAlgorithms.compile(edit.get(0), before, after, directory.resolve(code))),
+                EditedAlgorithms.catalog(EditedAlgorithms.compile(
+                        edit.get(0), before, either, directory.resolve(code + "-switchable"))));
+    }
+
     SavedCase withBug() throws InvalidCaseException {
         return read(text, catalog);
     }
@@ -37,6 +69,7 @@ record KnownBug(String name, String text, Catalog catalog) {
     /** Returns the case on the correct algorithm. Its file stays the same, as it does when you fix your own code. */
     SavedCase fixed() throws InvalidCaseException {
         SystemProvider correct = Catalog.onClassPath()
+                .with(new QuorumStore())
                 .systems()
                 .get(scenario(withBug()).system().provider().name());
         return with(HarmlessEdit.withoutPlantedBug(Objects.requireNonNull(correct)), Catalog.onClassPath());
@@ -57,7 +90,7 @@ record KnownBug(String name, String text, Catalog catalog) {
         return new SavedCase(
                 Subject.of(scenario, file),
                 "",
-                saved.seed(),
+                scenario.seed().orElseThrow(),
                 saved.signature(),
                 saved.digest(),
                 saved.version(),
@@ -68,63 +101,42 @@ record KnownBug(String name, String text, Catalog catalog) {
         return Objects.requireNonNull(saved.subject()).scenario();
     }
 
-    /** The best step that an explanation shows. */
-    enum Shown {
-        /** One of {@link #faultySteps}. */
-        FIRST_OR_DECISIVE,
-        /** Another step that the correct code would handle differently, such as a later repetition. */
-        OTHER_FAULTY,
-        NONE
-    }
-
-    Shown shown() throws InvalidCaseException {
+    /** Returns the steps that {@code explain} shows. */
+    Timeline timeline() throws InvalidCaseException {
         SavedCase saved = withBug();
-        Timeline timeline = Timeline.of(
-                Objects.requireNonNull(saved.subject()),
-                saved.seed(),
-                saved.signature().check(),
-                Progress.NONE);
-        List<Long> steps = timeline.key().stream()
-                .filter(step -> !step.node().isEmpty())
-                .map(TraceStep::number)
-                .toList();
-        if (!Collections.disjoint(steps, faultySteps())) {
-            return Shown.FIRST_OR_DECISIVE;
-        }
-        FinishedRun failing = run(saved, Long.MAX_VALUE);
-        return steps.stream().anyMatch(step -> firstDifference(failing, run(saved, step)) == step)
-                ? Shown.OTHER_FAULTY
-                : Shown.NONE;
+        Subject subject = Objects.requireNonNull(saved.subject());
+        String check = saved.signature().check();
+        Class<?> system = subject.scenario().system().provider().getClass();
+        SuspectLines lines =
+                SuspectLines.of(subject, saved.seed(), check, system, EditedAlgorithms::catalog, Progress.NONE);
+        return Timeline.of(subject, saved.seed(), check, lines, Progress.NONE);
     }
 
-    /**
-     * Returns the first step that the bug changes, and the decisive step: the first that changes if a planted bug is switched off at the
-     * last moment that still prevents the failure.
-     */
+    /** Returns the steps in which the bug changes what a node does. Each is the first that differs if the bug is switched off after the previous one. */
     List<Long> faultySteps() throws InvalidCaseException {
-        SavedCase saved = withBug();
+        SavedCase saved = read(text, switchable);
         FinishedRun failing = run(saved, Long.MAX_VALUE);
-        long first = firstDifference(failing, run(fixed(), Long.MAX_VALUE));
-        long prevents = 0;
-        long fails = failing.result().extent().events() + 2;
-        while (fails - prevents > 1) {
-            long middle = (prevents + fails) / 2;
-            if (Signature.fails(run(saved, middle).result(), saved.signature().check())) {
-                fails = middle;
-            } else {
-                prevents = middle;
+        List<Long> faulty = new ArrayList<>();
+        long correctFrom = 0;
+        while (true) {
+            long step = firstDifference(failing, run(saved, correctFrom));
+            if (step < correctFrom) {
+                return faulty;
             }
+            faulty.add(step);
+            correctFrom = step + 1;
         }
-        return List.of(first, prevents == 0 ? first : firstDifference(failing, run(saved, prevents)));
     }
 
     private static FinishedRun run(SavedCase saved, long correctFrom) {
         Observer switching = new Observer() {
             @Override
             public void enters(Simulation simulation) {
+                simulation.recordSteps(FieldState.inspecting());
                 simulation.onSteps((step, node) -> EditedAlgorithms.PLANTED.set(step < correctFrom));
             }
         };
+        EditedAlgorithms.PLANTED.set(correctFrom > 0);
         try {
             return Runs.run(
                     Objects.requireNonNull(saved.subject()),

@@ -69,8 +69,8 @@ final class ExplainRunTest {
                     at: 2s
                     for: 12s
                 """);
-        String text = orrery("explain", file.toString(), "--seed", "1", "--points", "2", "--tries", "1")
-                .out();
+        String text =
+                orrery("explain", file.toString(), "--seed", "1", "--no-shrink").out();
         assertTrue(text.contains("c1 wrote too late"), text);
         assertTrue(text.matches("(?s).*n4 receives WriteCells ((?!from).)*from\\s+c1\\b.*"), text);
     }

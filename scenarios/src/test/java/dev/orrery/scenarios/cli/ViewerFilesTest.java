@@ -51,8 +51,8 @@ final class ViewerFilesTest {
     void failedRunLinksTheStepsThatExplainShows() throws IOException {
         Path run = run("{name: raft-kv, nodes: 3, options: {reads: local}}, checks: [linearizable]", "run --seed 1");
         List<String> explained = found(
-                "(?m)^ {2,6}(\\d+) ",
-                CommandLineRun.orrery("explain", run.toString()).out());
+                "(?m)^ {2}[* ] {0,5}(\\d+) ",
+                CommandLineRun.orrery("explain", run.toString(), "--no-shrink").out());
         assertFalse(explained.isEmpty());
         assertEquals(explained, found("href=\"#step=(\\d+)", Files.readString(run.resolve(RunFolder.REPORT))));
     }

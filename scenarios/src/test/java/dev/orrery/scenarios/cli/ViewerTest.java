@@ -94,6 +94,49 @@ final class ViewerTest {
     }
 
     @Test
+    void viewerOpensAtTheStepThatACheckOfTheHistoryBlames() throws IOException {
+        Path file = Files.writeString(folder.resolve("quorums.yaml"), """
+                name: quorums
+                system: {name: dynamo-kv, nodes: 5, options: {replicas: 3, read-quorum: 1, write-quorum: 1}}
+                duration: 4s
+                workload: {name: mv-register, rate: 100/s}
+                faults: [{partition: {target: n1}, at: 2s, for: 1s}]
+                checks: [read-your-writes]
+                """);
+        JsonNode result = JSON.readTree(
+                CommandLineRun.orrery("run", file.toString(), "--seed", "1", "--json", "--out", folder.toString())
+                        .out());
+
+        open(folder.resolve("quorums/0x1"), "");
+
+        untilAtStep(result.at("/checks/0/step").asLong());
+    }
+
+    @Test
+    void oneKeyVisitsTheSuspectStepsInTurn() {
+        CommandLineRun.orrery(
+                "run",
+                "src/test/resources/dev/orrery/scenarios/cli/debugging/release-case.yaml",
+                "--out",
+                folder.toString());
+        Path explained = folder.resolve("latest");
+        JsonNode suspects = JSON.readTree(CommandLineRun.orrery("explain", explained.toString(), "--json")
+                        .out())
+                .path("suspectSteps");
+        open(explained, "#step=1");
+        untilAtStep(1);
+
+        for (int press = 0; press <= suspects.size(); press++) {
+            browser.value("document.dispatchEvent(new KeyboardEvent('keydown', {key: 's'}))");
+            untilAtStep(suspects.get(press % suspects.size()).asLong());
+        }
+    }
+
+    private void untilAtStep(long step) {
+        until("document.getElementById('place').textContent.replaceAll(',', '').includes('step " + step + " ')");
+    }
+
+    @Test
     void stepHasTheNumberOfTheTrace() {
         JsonNode arrival = events.stream()
                 .filter(event -> event.path("k").asString("").equals("recv"))

@@ -1,5 +1,6 @@
 package dev.orrery.scenarios.cli;
 
+import dev.orrery.scenarios.Scenario;
 import dev.orrery.scenarios.cli.options.Converters;
 import dev.orrery.scenarios.cli.options.OutputOptions;
 import dev.orrery.scenarios.cli.options.OverrideOption;
@@ -18,22 +19,28 @@ import dev.orrery.scenarios.library.Library;
 import dev.orrery.scenarios.listing.WordExplanation;
 import dev.orrery.scenarios.output.Draft;
 import dev.orrery.scenarios.output.FolderException;
-import dev.orrery.scenarios.output.OutputFile;
 import dev.orrery.scenarios.output.OutputKind;
 import dev.orrery.scenarios.output.RunFolder;
+import dev.orrery.scenarios.regression.SavedCase;
 import dev.orrery.scenarios.replay.UnreadableRunException;
+import dev.orrery.scenarios.rerun.ExplainedCase;
 import dev.orrery.scenarios.rerun.StoredCounterexample;
+import dev.orrery.scenarios.rerun.ViewerFiles;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
+import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -47,7 +54,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Explains a failure or an outage, or any name or error code.",
             "",
-            "For a failed run, shows the faults and deliveries that it requires, and the key steps with their changes of state. To find these, Orrery reruns the scenario with small changes. With -v, it shows every step, suspect source lines, and the probability of the failure over time.",
+            "For a failed check, shows up to three suspect steps with their source lines, the faults and deliveries that the failure requires, and the key steps with their changes of state. For a stall, shows the last progress and the exchange that repeats. To find these, Orrery reruns the scenario with small changes. It first shrinks a run of over 1,000 events. With -v, it shows every step, and the probability of the failure over time.",
             "For missed thresholds or an outage, reruns the seed without each fault. It shows the operations that waited longest, the servers that their"
                     + " clients contacted, and what happened in the meantime. With --points or --tries, also shows"
                     + " the probability of missing the threshold.",
@@ -115,8 +122,13 @@ final class ExplainCommand extends Subcommand {
             paramLabel = "TIME",
             converter = Converters.ToDuration.class,
             description =
-                    "The time for reruns, such as 2m. An analysis that does not finish in time is skipped, and 0s skips all analyses. Default: 30s for the analyses, or no limit with --points or --tries.")
+                    "The time for reruns, such as 2m. Shrinking gets up to half of it. An analysis that does not finish in time is skipped, and 0s skips all analyses. Default: 30s, or no limit with --points or --tries.")
     private @Nullable Long budget;
+
+    @Option(
+            names = "--no-shrink",
+            description = "Explain a long run as it is, with the faults and step numbers of that run.")
+    private boolean noShrink;
 
     @Option(names = "--json", description = "Print the explanation as JSON instead of text.")
     private boolean json;
@@ -138,7 +150,7 @@ final class ExplainCommand extends Subcommand {
                 return explainRun();
             }
             return stored.explain()
-                    .map(this::print)
+                    .map(explanation -> print(explanation, null, List.of()))
                     .orElseGet(() -> reportPassed("the counterexample no longer violates a check"));
         }
         List<String> explanations = WordExplanation.of(word, Terminal.textWidth());
@@ -159,35 +171,36 @@ final class ExplainCommand extends Subcommand {
         if (points < 2 || tries < 1) {
             throw new UsageException("--points must be at least 2, and --tries at least 1");
         }
-        RunArgument argument = scheduler.apply(override.run(word, seed));
-        if (argument.folder() != null) {
-            Draft.check(argument.folder(), OutputKind.RUN, RunFolder.EXPLANATION);
+        RunArgument given = scheduler.apply(override.run(word, seed));
+        if (given.folder() != null) {
+            Draft.check(given.folder(), OutputKind.RUN, RunFolder.EXPLANATION);
         }
         try (Interruption interruption = Interruption.watch()) {
-            boolean thresholds = isGiven("--points") || isGiven("--tries");
-            boolean isProgram = argument.subject().scenario().system().isExternal();
-            long nanos = budget != null ? budget : thresholds ? Long.MAX_VALUE : DEFAULT_BUDGET_NANOS;
+            long nanos = budget != null ? budget : hasEstimates() ? Long.MAX_VALUE : DEFAULT_BUDGET_NANOS;
             long started = System.nanoTime();
+            LongFunction<BooleanSupplier> after = limit -> () -> System.nanoTime() - started > limit;
             ProgressDisplay display = outputOptions.of(json).progress();
-            RunExplainer explaining = new RunExplainer(
-                    isProgram && !isGiven("--points") ? POINTS_OF_A_PROGRAM : points,
-                    isProgram && !isGiven("--tries") ? TRIES_OF_A_PROGRAM : tries,
-                    thresholds
-                            ? Depth.THRESHOLD_ESTIMATES
-                            : json || outputOptions.of(json).verbose() ? Depth.ESTIMATES : Depth.FACTS,
-                    interruption
-                            .cancelling(display.ofSearch("reruns finished in the search for the cause"))
-                            .cancelledWhen(() -> System.nanoTime() - started > nanos));
-            RunResult recorded = argument.recorded();
-            BooleanSupplier isOverGivenBudget =
-                    () -> budget != null && budget > 0 && System.nanoTime() - started > nanos;
+            Progress ofRun = interruption
+                    .cancelling(display.ofBar("rerunning"))
+                    .cancelledWhen(after.apply(budget != null && budget > 0 ? budget : Long.MAX_VALUE));
+            Progress ofSearch =
+                    interruption.cancelling(display.ofSearch("reruns finished in the search for the cause"));
+            ExplainedCase shrunk;
+            RunArgument run;
             Optional<Explanation> explanation;
             try (display) {
-                explanation = explaining.explain(
-                        argument.subject(),
-                        argument.seed(),
-                        recorded != null && recorded.source().keepGoing(),
-                        interruption.cancelling(display.ofBar("rerunning")).cancelledWhen(isOverGivenBudget));
+                shrunk = noShrink
+                        ? null
+                        : ExplainedCase.of(given, ofRun, ofSearch.cancelledWhen(after.apply(nanos / 2)))
+                                .orElse(null);
+                run = shrunk == null ? given : shrunk.save();
+                RunResult recorded = run.recorded();
+                explanation = explainer(run, ofSearch.cancelledWhen(after.apply(nanos)))
+                        .explain(
+                                run.subject(),
+                                run.seed(),
+                                recorded != null && recorded.source().keepGoing(),
+                                ofRun);
             } catch (CancellationException cancelled) {
                 return interruption.isRequested()
                         ? ExitCode.INTERRUPTED
@@ -196,26 +209,57 @@ final class ExplainCommand extends Subcommand {
             if (interruption.isRequested()) {
                 return ExitCode.INTERRUPTED;
             }
-            if (explanation.isEmpty()) {
-                return reportPassed(argument.subject().scenario().name() + " with seed "
-                        + argument.seed().brief() + " has neither a failure nor an outage"
-                        + (argument.subject()
-                                        .scenario()
-                                        .system()
-                                        .hooks()
-                                        .projectDirectory()
-                                        .isPresent()
-                                ? " with the current files"
-                                : ""));
-            }
-            if (argument.folder() != null) {
-                OutputFile.write(
-                        argument.folder().resolve(RunFolder.EXPLANATION),
-                        OutputKind.RUN,
-                        ExplanationJson.of(explanation.get()));
-            }
-            return print(explanation.get());
+            return explanation.isEmpty()
+                    ? reportPassed(given)
+                    : finish(explanation.get(), run, shrunk == null ? null : shrunk.shrunk());
         }
+    }
+
+    private boolean hasEstimates() {
+        return isGiven("--points") || isGiven("--tries");
+    }
+
+    private RunExplainer explainer(RunArgument run, Progress progress) {
+        boolean isProgram = run.subject().scenario().system().isExternal();
+        return new RunExplainer(
+                isProgram && !isGiven("--points") ? POINTS_OF_A_PROGRAM : points,
+                isProgram && !isGiven("--tries") ? TRIES_OF_A_PROGRAM : tries,
+                hasEstimates()
+                        ? Depth.THRESHOLD_ESTIMATES
+                        : json || outputOptions.of(json).verbose() ? Depth.ESTIMATES : Depth.FACTS,
+                progress);
+    }
+
+    /** Stores the explanation in the run's directory if it has one, and prints it. */
+    private int finish(Explanation explanation, RunArgument run, @Nullable ShrinkResult shrunk) throws FolderException {
+        List<List<String>> files = new ArrayList<>();
+        Path folder = run.folder();
+        if (folder != null) {
+            if (shrunk != null) {
+                files.add(List.of("case", folder.resolve(RunFolder.SCENARIO).toString()));
+            }
+            ViewerFiles.add(
+                            explanation,
+                            ExplanationJson.of(explanation, shrunk),
+                            folder,
+                            Objects.requireNonNull(run.recorded()))
+                    .ifPresent(page -> files.add(List.of("report", page.toString())));
+        }
+        boolean isLong =
+                explanation.verdict() != null && explanation.result().extent().events() > ExplainedCase.MANY_EVENTS;
+        if (shrunk != null
+                ? !shrunk.atFixedPoint()
+                : isLong && !SavedCase.isMinimal(run.subject().text())) {
+            files.add(List.of("shrink", shrinkCommand()));
+        }
+        return print(explanation, shrunk, files);
+    }
+
+    private int reportPassed(RunArgument run) {
+        Scenario scenario = run.subject().scenario();
+        return reportPassed(
+                scenario.name() + " with seed " + run.seed().brief() + " has neither a failure nor an outage"
+                        + (scenario.system().hooks().projectDirectory().isPresent() ? " with the current files" : ""));
     }
 
     /** Returns the command that shrinks the run which this command selects. */
@@ -232,11 +276,11 @@ final class ExplainCommand extends Subcommand {
         return ExitCode.INCONCLUSIVE;
     }
 
-    private int print(Explanation explanation) {
+    private int print(Explanation explanation, @Nullable ShrinkResult shrunk, List<List<String>> next) {
         CommandOutput output = outputOptions.of(json);
         ExplanationSummary summary =
                 new ExplanationSummary(explanation, output.symbols(), Terminal.textWidth(), output.verbose());
-        output.print(json ? List.of(ExplanationJson.of(explanation)) : summary.lines(shrinkCommand()));
+        output.print(json ? List.of(ExplanationJson.of(explanation, shrunk)) : summary.lines(shrunk, next));
         return ExitCode.OK;
     }
 }

@@ -138,9 +138,6 @@ final class ShrinkCommand extends Subcommand {
         if (out != null) {
             return Files.isDirectory(out) ? out.resolve(argument.name().replace('/', '-') + ".yaml") : out;
         }
-        Path folder = argument.folder() == null
-                ? RunFolder.path(Path.of("runs"), argument.name(), argument.seed())
-                : argument.folder();
-        return folder.resolve(RunFolder.SHRUNK);
+        return argument.directory().resolve(RunFolder.SHRUNK);
     }
 }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Opens a result's HTML report in the browser.",
             "",
-            "If a run has no trace, Orrery records it by running the seed again, and checks the digest. A failed run's report opens at the first violation, and lists the key steps."
+            "If a run has no trace, Orrery records it by running the seed again, and checks the digest. A failed run's report opens at the first violation, and marks the suspect steps among the key steps."
         },
         exitCodeList = {
             " 0:the report was opened, or its path was printed if there is no browser",

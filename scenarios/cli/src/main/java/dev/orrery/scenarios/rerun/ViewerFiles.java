@@ -1,13 +1,17 @@
 package dev.orrery.scenarios.rerun;
 
+import dev.orrery.reports.Report;
 import dev.orrery.reports.run.RunFolderException;
 import dev.orrery.reports.text.Format;
 import dev.orrery.reports.text.TextFile;
+import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explain.KeyStepsText;
+import dev.orrery.scenarios.explain.Timeline;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.output.Draft;
 import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.output.KeyStepsFile;
+import dev.orrery.scenarios.output.OutputFile;
 import dev.orrery.scenarios.output.OutputKind;
 import dev.orrery.scenarios.output.RunFolder;
 import dev.orrery.scenarios.output.SavedRun;
@@ -35,7 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The trace and the key steps, which a run directory may lack. A rerun of the seed adds them. */
+/** The trace, the key steps and the suspect steps, which a run directory may lack. A rerun of the seed adds them. */
 public final class ViewerFiles {
     private ViewerFiles() {}
 
@@ -45,7 +49,7 @@ public final class ViewerFiles {
             RunResult stored = SavedRun.result(directory);
             boolean hasTrace = Files.exists(directory.resolve(RunFolder.TRACE));
             // A counterexample has no plan, and no seed reproduces it.
-            boolean lacksSteps = Files.notExists(directory.resolve(KeyStepsFile.NAME))
+            boolean lacksSteps = !KeyStepsFile.hasSuspects(KeyStepsFile.read(directory))
                     && Files.exists(directory.resolve(RunFolder.PLAN))
                     && stored.checks().stream().anyMatch(check -> check.verdict() == Verdict.FAIL);
             return hasTrace && !lacksSteps ? Optional.empty() : rerun(directory, stored, hasTrace, progress);
@@ -57,6 +61,24 @@ public final class ViewerFiles {
         } catch (RuntimeException | LinkageError thrown) {
             return Optional.of("the rerun threw " + BrokenInvariant.describe(thrown));
         }
+    }
+
+    /**
+     * Stores an explanation in a run directory. If it is about the stored run and has suspect steps, the HTML report shows them.
+     *
+     * @return the report, if it was written
+     */
+    public static Optional<Path> add(Explanation explanation, String json, Path directory, RunResult stored)
+            throws FolderException {
+        OutputFile.write(directory.resolve(RunFolder.EXPLANATION), OutputKind.RUN, json);
+        Timeline timeline = explanation.timeline();
+        boolean hasReport = Files.exists(directory.resolve(RunFolder.REPORT));
+        if (timeline == null
+                || explanation.result().extent().digest() != stored.extent().digest()
+                || (hasReport && timeline.suspects().isEmpty())) {
+            return Optional.empty();
+        }
+        return Optional.of(Report.writeSteps(directory, timeline.text()));
     }
 
     private static Optional<String> rerun(Path directory, RunResult stored, boolean hasTrace, Progress progress)
@@ -89,11 +111,11 @@ public final class ViewerFiles {
                 return Optional.of("its seed now gives a different run; "
                         + Reproduction.typed("replay", directory.toString()) + " shows the difference");
             }
-            Optional<String> steps = KeyStepsText.of(subject, stored, progress);
+            Optional<String> steps = KeyStepsText.of(subject, stored, /* withSuspects= */ true, progress);
             if (steps.isPresent()) {
                 draft.write(KeyStepsFile.NAME, steps.get());
             }
-            draft.commit();
+            draft.extend();
             return Optional.empty();
         }
     }

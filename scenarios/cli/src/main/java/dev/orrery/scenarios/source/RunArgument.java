@@ -95,6 +95,11 @@ public record RunArgument(
         }
     }
 
+    /** Returns the directory of the run, which need not exist if the command line names a scenario. */
+    public Path directory() {
+        return folder == null ? RunFolder.path(Path.of("runs"), name, seed) : folder;
+    }
+
     /** Returns the same run of a changed scenario. */
     public RunArgument with(Subject other) {
         return new RunArgument(other, seed, folder, recorded, name);

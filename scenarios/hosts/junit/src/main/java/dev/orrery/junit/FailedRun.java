@@ -1,5 +1,6 @@
 package dev.orrery.junit;
 
+import dev.orrery.scenarios.explain.Timeline;
 import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.regression.SavedCase;
 import dev.orrery.scenarios.result.RunResult;
@@ -118,11 +119,11 @@ final class FailedRun {
                     limited(Progress.NONE, shrinkNanos)::isCancelled,
                     (dimension, soFar) -> {});
             if (shrunk.isPresent()) {
-                describe(shrunk.get(), thread);
-                files.ofCase(shrunk.get(), origin.searched()).forEach(this::add);
+                Timeline timeline = describe(shrunk.get(), thread);
+                files.ofCase(shrunk.get(), origin.searched(), timeline).forEach(this::add);
             }
         } else {
-            explain(subject, result, failure.get(), thread);
+            files.addSteps(subject, explain(subject, result, failure.get(), thread));
         }
     }
 
@@ -173,7 +174,7 @@ final class FailedRun {
         return progress.cancelledWhen(() -> System.nanoTime() - end > 0);
     }
 
-    private void describe(ShrinkResult shrunk, Progress progress) {
+    private Timeline describe(ShrinkResult shrunk, Progress progress) {
         RunSize size = shrunk.after();
         add("  shrunk to " + Counted.of(size.servers(), "server")
                 + (size.clients() == 0
@@ -182,14 +183,17 @@ final class FailedRun {
                                 + Counted.of(size.operations(), "operation"))
                 + " and " + Counted.of(size.faults(), "fault")
                 + (shrunk.atFixedPoint() || shrunk.runs() >= Shrinker.DEFAULT_MAX_RUNS ? "" : timeLimit()) + ":");
-        explain(shrunk.subject(), shrunk.run().result(), shrunk.signature(), progress);
+        Timeline timeline = explain(shrunk.subject(), shrunk.run().result(), shrunk.signature(), progress);
         FailureText.violations(shrunk.run().result()).forEach(line -> add("  " + line));
+        return timeline;
     }
 
     @SuppressWarnings("UnnecessaryMethodReference") // The run reports progress, but cannot be cancelled.
-    private void explain(Subject subject, RunResult result, Signature failure, Progress thread) {
-        new FailureCause(method, preparation, subject, result, failure.check())
-                .lines(thread::report)
-                .forEach(line -> add("    " + line));
+    private Timeline explain(Subject subject, RunResult result, Signature failure, Progress thread) {
+        FailureCause cause = new FailureCause(method, preparation, subject, result, failure.check());
+        cause.faults(thread::report).forEach(line -> add("    " + line));
+        Timeline timeline = cause.timeline(thread::report);
+        timeline.text().forEach(line -> add("    " + line));
+        return timeline;
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * The lines that show how a trial's run came to fail a check: its faults and its key steps.
+ * The lines that show how a trial's run came to fail a check: its faults, its suspect steps and its key steps.
  *
  * @param preparation prepares the trial before the method gets it
  */
@@ -28,7 +28,14 @@ record FailureCause(
         TestMethod method, UnaryOperator<Trial> preparation, Subject subject, RunResult result, String check) {
     private static final int MAX_FAULTS = 12;
 
-    List<String> lines(Progress progress) {
+    /** Returns the steps, which the HTML report shows too. */
+    Timeline timeline(Progress progress) {
+        Seed seed = result.source().seed();
+        SuspectLines lines = SuspectLines.of(subject, seed, check, method.type(), this::catalog, progress);
+        return Timeline.of(subject, seed, check, lines, progress);
+    }
+
+    List<String> faults(Progress progress) {
         Seed seed = result.source().seed();
         Optional<Ablation> ablation = Settings.explains()
                 ? new RunExplainer(2, 1, RunExplainer.Depth.FACTS, progress)
@@ -46,13 +53,6 @@ record FailureCause(
         }
         if (lines.size() < faults.size()) {
             lines.add("and " + (faults.size() - lines.size()) + " more, which the report lists");
-        }
-        lines.addAll(Timeline.of(subject, seed, check, progress).lines(false));
-        if (Settings.explains()) {
-            lines.add("suspect lines (hints from similar runs):");
-            SuspectLines.of(subject, seed, check, method.type(), this::catalog, progress)
-                    .lines()
-                    .forEach(line -> lines.add("  " + line));
         }
         return lines;
     }

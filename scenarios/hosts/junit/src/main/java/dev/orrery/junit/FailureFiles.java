@@ -2,6 +2,7 @@ package dev.orrery.junit;
 
 import dev.orrery.reports.Report;
 import dev.orrery.scenarios.Scenario;
+import dev.orrery.scenarios.explain.Timeline;
 import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.output.OutputFile;
 import dev.orrery.scenarios.output.OutputKind;
@@ -45,14 +46,26 @@ record FailureFiles(TestMethod method, Seed seed, Progress progress) {
      *
      * @param searched the number of seeds that the test ran up to the failed seed; 0 if that seed was chosen
      */
-    List<String> ofCase(ShrinkResult shrunk, int searched) throws FolderException {
+    List<String> ofCase(ShrinkResult shrunk, int searched, Timeline timeline) throws FolderException {
         Scenario scenario = shrunk.subject().scenario();
         Path file = directory().resolve(scenario.name() + ".yaml").toAbsolutePath();
         OutputFile.write(file, OutputKind.CASE, SavedCase.text(shrunk, searched) + testNote());
         // The page shows a failure, not a known bug that fails as expected.
         Subject failing = shrunk.subject().with(scenario.withExpectedFailure(Optional.empty()));
         Path page = page(failing, shrunk.seed(), "@ScenarioTest(\"" + file + "\")");
+        addSteps(page.resolveSibling(""), timeline);
         return List.of("  report  " + page.toUri(), "  case    " + file);
+    }
+
+    /** Adds the steps of the failure message to the report that {@link #ofRun} has written. */
+    void addSteps(Subject subject, Timeline timeline) throws FolderException {
+        addSteps(RunFolder.path(directory(), subject.scenario().name(), seed), timeline);
+    }
+
+    private static void addSteps(Path run, Timeline timeline) throws FolderException {
+        if (!timeline.suspects().isEmpty()) {
+            Report.writeSteps(run, timeline.text());
+        }
     }
 
     /** Repeats a run with its trace, and returns the file of its HTML report. */

@@ -86,7 +86,7 @@ final class Settings {
                 .orElse(options);
     }
 
-    /** Returns whether a failure also gets its necessary faults and suspect lines, which takes some hundred runs. */
+    /** Returns whether a failure also gets its necessary faults, which takes a run for each fault and each pair. */
     static boolean explains() {
         return get("orrery.explain", Option.flag("orrery.explain", false, "")::parse)
                 .orElse(false);

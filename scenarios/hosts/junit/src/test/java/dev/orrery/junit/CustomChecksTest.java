@@ -17,8 +17,10 @@ import dev.orrery.scenarios.shrink.Shrinker;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -124,12 +126,30 @@ final class CustomChecksTest {
         assertTrue(shrunk.contains("fault f1 (necessary)"), failure);
         assertTrue(shrunk.contains("a member has a suspect"), failure);
         assertTrue(
-                Pattern.compile("Gossip.java:\\d+ in receive").matcher(shrunk).find(), failure);
+                Pattern.compile("receive \\(Gossip.java:\\d+\\)")
+                        .matcher(shrunk)
+                        .find(),
+                failure);
+        Matcher report = Pattern.compile("report +(file:.*)").matcher(shrunk);
+        assertTrue(report.find(), failure);
+        assertEquals(
+                marked("(?m)^ +\\* +(\\d+) ", shrunk),
+                marked(
+                        "class=\"suspect\" href=\"#step=(\\d+)",
+                        Files.readString(Path.of(URI.create(report.group(1))))));
         Matcher saved = Pattern.compile("case +(.*)").matcher(shrunk);
         assertTrue(saved.find(), failure);
         String text = Files.readString(Path.of(saved.group(1)));
         assertNotEquals(Optional.empty(), TestNote.adviceIn(text).filter(advice -> advice.contains("Gossip#buggy")));
         assertTrue(text.contains("# failure rate: 4 of 4 "), text);
+    }
+
+    private static List<String> marked(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
     }
 
     @Test

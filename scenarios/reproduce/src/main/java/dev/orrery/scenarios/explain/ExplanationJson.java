@@ -6,18 +6,24 @@ import dev.orrery.scenarios.explain.SlowOperations.Waiting;
 import dev.orrery.scenarios.result.FailureProbability;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
+import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.trace.TraceStep;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON form of an explanation. */
 public final class ExplanationJson {
     private ExplanationJson() {}
 
-    /** Returns the explanation as a JSON document with a fixed order of keys. */
-    public static String of(Explanation explanation) {
+    /**
+     * Returns the explanation as a JSON document with a fixed order of keys.
+     *
+     * @param shrunk the shrinking that gave the explained run; null if the user named that run
+     */
+    public static String of(Explanation explanation, @Nullable ShrinkResult shrunk) {
         RunResult result = explanation.result();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("format", "orrery-explanation");
@@ -49,11 +55,71 @@ public final class ExplanationJson {
                 timeline == null
                         ? List.of()
                         : timeline.key().stream().map(ExplanationJson::json).toList());
-        SuspectLines suspects = timeline == null ? null : timeline.suspects();
-        json.put("suspects", suspects == null ? null : SuspectLines.CODEC.json(suspects));
+        List<Suspect> suspects = timeline == null ? List.of() : timeline.suspects();
+        json.put(
+                "suspectSteps",
+                suspects.stream().map(suspect -> suspect.step().number()).toList());
+        SuspectLines compared = timeline == null ? null : timeline.lines();
+        json.put("suspects", compared == null ? null : json(suspects, compared));
+        Stall stall = timeline == null ? null : timeline.stall();
+        json.put("stall", stall == null ? null : json(stall));
+        json.put("shrunk", shrunk == null ? null : json(shrunk));
         json.put("skipped", explanation.skipped());
         json.put("log", explanation.log());
         return JsonText.line(json);
+    }
+
+    private static Map<String, Object> json(List<Suspect> suspects, SuspectLines compared) {
+        List<Object> lines = new ArrayList<>();
+        for (Suspect suspect : suspects) {
+            SuspectLines.Line line = suspect.line();
+            if (line != null) {
+                lines.add(JsonText.object(
+                        "step",
+                        suspect.step().number(),
+                        "file",
+                        line.file(),
+                        "line",
+                        line.number(),
+                        "method",
+                        line.method(),
+                        "failing",
+                        line.failing(),
+                        "passing",
+                        line.passing()));
+            }
+        }
+        return JsonText.object(
+                "lines",
+                lines,
+                "failing",
+                compared.failing(),
+                "passing",
+                compared.passing(),
+                "problem",
+                compared.problem());
+    }
+
+    private static Map<String, Object> json(Stall stall) {
+        return JsonText.object(
+                "node",
+                stall.progress().node(),
+                "step",
+                stall.progress().number(),
+                "repeats",
+                stall.repeats(),
+                "round",
+                stall.round().stream().map(TraceStep::number).toList());
+    }
+
+    private static Map<String, Object> json(ShrinkResult shrunk) {
+        return JsonText.object(
+                "seed",
+                shrunk.originalSeed().toString(),
+                "events",
+                shrunk.before().events(),
+                "atFixedPoint",
+                shrunk.atFixedPoint());
     }
 
     private static List<Object> waited(SlowOperations slow) {

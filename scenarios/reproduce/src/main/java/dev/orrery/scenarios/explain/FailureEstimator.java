@@ -92,11 +92,10 @@ final class FailureEstimator {
 
     private String words(Point point) {
         Trace trace = recorded.readUntil(point.at(), (events, event) -> {});
-        Timeline timeline = new Timeline(trace.steps(), List.of(), null, focus, trace.from());
-        return timeline.all().stream()
+        return trace.steps().stream()
                 .filter(step -> step.number() == point.event() && !step.node().isEmpty())
                 .reduce((earlier, later) -> later)
-                .map(step -> String.join("; ", new StepText(timeline).phrases(List.of(step), Timeline.WIDTH)))
+                .map(step -> String.join("; ", new StepText(focus).phrases(List.of(step), Timeline.WIDTH)))
                 .orElse("a step without a recorded effect");
     }
 

@@ -4,6 +4,8 @@ import dev.orrery.sim.trace.TraceKind;
 import dev.orrery.sim.trace.TraceStep;
 import dev.orrery.sim.trace.TraceStep.Change;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +51,8 @@ final class KeySteps {
     private final String message;
     private final Map<String, Integer> mentions = new HashMap<>();
     private final Map<String, Long> lastCrashes = new HashMap<>();
+    private final double[] chain;
+    private final double[] weights;
 
     /**
      * Creates a selection.
@@ -66,21 +70,39 @@ final class KeySteps {
         steps.stream()
                 .filter(step -> step.kind() == TraceKind.CRASH)
                 .forEach(crash -> lastCrashes.put(crash.node(), crash.number()));
+        chain = chain();
+        weights = scores();
+        double best = Math.max(1, Arrays.stream(weights).max().orElse(0));
+        Arrays.setAll(weights, i -> weights[i] / best);
     }
 
-    /** Returns up to the given number of steps in the order of the run, each with its continuations. */
-    List<List<TraceStep>> select(int count) {
-        double[] scores = scores();
+    /** Returns the relevance of the step at a position, up to 1. It is negative if the step is about other keys. */
+    double weight(int index) {
+        return weights[index];
+    }
+
+    StepTraits traits(int index) {
+        return traits.get(index);
+    }
+
+    /** Returns whether the step at a position is evidence, or leads to some through messages and disk operations alone. */
+    boolean isDirectCause(int index) {
+        return chain[index] > 0;
+    }
+
+    /** Returns up to the given number of steps in the order of the run, each with its continuations. They include some marked steps. */
+    List<List<TraceStep>> select(int count, Collection<TraceStep> marked) {
+        double[] scores = weights.clone();
         Map<Integer, List<TraceStep>> rows = new HashMap<>();
         int[] starts = new int[steps.size()];
         for (int i = 0; i < steps.size(); i++) {
             TraceStep step = steps.get(i);
-            if (isEvidence.test(step)) {
+            if (isEvidence.test(step) || marked.contains(step)) {
                 scores[i] = Double.MAX_VALUE;
             }
             starts[i] = step.isContinuation() ? starts[step.cause()] : i;
             List<TraceStep> row = steps.size() > count ? rows.get(starts[i]) : null;
-            if (row != null && row.size() < MAX_ROW) {
+            if (row != null && row.size() < MAX_ROW && !marked.contains(step)) {
                 row.add(step);
                 scores[starts[i]] = Math.max(scores[starts[i]], scores[i]);
             } else {
@@ -103,7 +125,6 @@ final class KeySteps {
 
     private double[] scores() {
         double[] scores = relevance();
-        double[] chain = chain();
         Map<String, Double> clues = new HashMap<>();
         StepTraits.numbers(message).forEach(number -> clues.put(number, 1.0));
         IntStream.range(0, chain.length)

@@ -4,64 +4,58 @@ import dev.orrery.sim.Observer;
 import dev.orrery.sim.Simulation;
 import dev.orrery.sim.node.NodeId;
 import dev.orrery.sim.runtime.StepListener;
-import java.util.Arrays;
-import java.util.List;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The lines that the handlers of the current run execute. Lines that checks call are not counted. */
+/** The paths of the current run. A path is the set of the outcomes of {@link LineProbes} in one step. Code that checks call does not count. */
 final class LineCounts implements Observer, StepListener, IntConsumer {
-    /** By line, the number of steps that executed it. */
-    private int[] steps = {};
+    private final Set<BitSet> paths = new HashSet<>();
+    private final BitSet path = new BitSet();
 
-    private long[] lastStep = {};
+    /** The paths by step; null unless they are recorded. */
+    private @Nullable Map<Long, BitSet> bySteps;
 
-    /** The running step; 0 between handlers. */
     private long step;
-
-    /** The executions of one line in a run. */
-    record Executed(int line, int steps, long lastStep) {}
 
     @Override
     public void enters(Simulation simulation) {
-        Arrays.fill(steps, 0);
-        Arrays.fill(lastStep, 0);
+        paths.clear();
         simulation.onSteps(this);
     }
 
     @Override
     public void before(long next, NodeId node) {
         step = next;
+        path.clear();
+    }
+
+    @Override
+    public void accept(int outcome) {
+        path.set(outcome);
     }
 
     @Override
     public void after() {
-        step = 0;
-    }
-
-    @Override
-    public void accept(int line) {
-        if (step == 0) {
-            return;
+        if (!paths.contains(path)) {
+            paths.add((BitSet) path.clone());
         }
-        if (line >= steps.length) {
-            steps = Arrays.copyOf(steps, 2 * line + 1);
-            lastStep = Arrays.copyOf(lastStep, steps.length);
-        }
-        if (lastStep[line] != step) {
-            lastStep[line] = step;
-            steps[line]++;
+        if (bySteps != null && !path.isEmpty()) {
+            bySteps.put(step, (BitSet) path.clone());
         }
     }
 
-    boolean wasExecuted(int line) {
-        return steps[line] > 0;
+    /** Returns the distinct paths of the latest run. */
+    Stream<BitSet> paths() {
+        return paths.stream();
     }
 
-    List<Executed> executed() {
-        return IntStream.range(0, steps.length)
-                .filter(this::wasExecuted)
-                .mapToObj(line -> new Executed(line, steps[line], lastStep[line]))
-                .toList();
+    /** Adds the path of each step to a map from now on; null ends that. */
+    void recordSteps(@Nullable Map<Long, BitSet> steps) {
+        bySteps = steps;
     }
 }

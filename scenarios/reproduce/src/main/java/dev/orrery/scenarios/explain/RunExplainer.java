@@ -55,9 +55,9 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
 
     /** The analyses of an explanation. Each level includes the previous level. */
     public enum Depth {
-        /** The necessary faults and the steps. */
+        /** The suspect steps, the necessary faults and the key steps. */
         FACTS,
-        /** Suspect lines, and the probability of a violation. */
+        /** The probability of a violation. */
         ESTIMATES,
         /** The probability of a missed threshold, which takes long and rarely has a decisive moment. */
         THRESHOLD_ESTIMATES
@@ -136,6 +136,9 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
         Trace trace = at == end ? run.trace() : recorded.readUntil(at, (events, event) -> {});
         RunVariations variations =
                 new RunVariations(signature.check(), result.source().seed(), progress);
+        SuspectLines suspects = subject.scenario().system().isExternal()
+                ? null
+                : variations.within("suspect steps", () -> SuspectLines.of(run, variations));
         boolean hasProgramFailed = LogExcerpt.explains(result);
         Scenario executed = hasProgramFailed ? run.executedScenario() : extended(run.executedScenario(), result);
         Ablation ablation = variations.within(
@@ -154,10 +157,6 @@ public record RunExplainer(int points, int tries, Depth depth, Progress progress
                         "thresholds without each fault",
                         () -> ablation.measuring(
                                 withThresholds(withRemovableFaults(whole, whole, variations), missed), variations));
-        SuspectLines suspects =
-                depth == Depth.FACTS || subject.scenario().system().isExternal()
-                        ? null
-                        : variations.within("suspect lines", () -> SuspectLines.of(run, variations));
         Timeline timeline = Timeline.of(trace, executed, result, signature.check(), suspects, recorded.progress());
         return new Explanation(
                 signature,

@@ -36,10 +36,10 @@ final class StepText {
     /** The fields of a sent message, and its repeated receivers. */
     private static final String CONTENTS = " \\{.*}|( [\\w-]+),(?=\\1(,|$))";
 
-    private final Timeline timeline;
+    private final Focus focus;
 
-    StepText(Timeline timeline) {
-        this.timeline = timeline;
+    StepText(Focus focus) {
+        this.focus = focus;
     }
 
     /** Describes a step and its continuation, if possible in the given number of columns. */
@@ -48,14 +48,14 @@ final class StepText {
         String trigger = (step.node() + " " + withMainFields(step.trigger())).strip();
         List<String> details = new ArrayList<>();
         Set<String> shown = new LinkedHashSet<>();
-        for (Change change : timeline.focus().changes(step)) {
+        for (Change change : focus.changes(step)) {
             String text = shortened(change.text());
             details.add(text);
             if (details.size() <= MAX_CHANGES || change.isRecovered()) {
                 shown.add(text);
             }
         }
-        boolean hasDisk = timeline.focus().needsDisk(step.node());
+        boolean hasDisk = focus.needsDisk(step.node());
         List<Effect> effects = effects(row, hasDisk);
         effects.forEach(effect -> details.add(effect.text()));
 
@@ -126,7 +126,7 @@ final class StepText {
 
     /** Ranks data first. Long numbers are IDs or times in nanoseconds, which are hard to compare by eye. */
     private int rank(String field) {
-        if (field.matches("(key|value): .*") || timeline.focus().isChecked(field)) {
+        if (field.matches("(key|value): .*") || focus.isChecked(field)) {
             return 0;
         }
         return field.matches(".*: -?\\d{7,}") ? NOISE : field.matches(".*: (0|\\[])") ? 2 : 1;

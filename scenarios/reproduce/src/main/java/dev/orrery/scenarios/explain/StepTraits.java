@@ -79,7 +79,7 @@ record StepTraits(String shape, Set<String> numbers, boolean changesNode, boolea
     }
 
     /** Compares the first number in the new value with the first number in the old value. */
-    private static int direction(Change change) {
+    static int direction(Change change) {
         Matcher before = NUMBER.matcher(Objects.requireNonNullElse(change.before(), "0"));
         Matcher after = NUMBER.matcher(Objects.requireNonNullElse(change.after(), ""));
         return before.find() && after.find()
@@ -87,7 +87,7 @@ record StepTraits(String shape, Set<String> numbers, boolean changesNode, boolea
                 : 0;
     }
 
-    private static String shape(String text) {
+    static String shape(String text) {
         return VALUES.matcher(text).replaceAll("");
     }
 }

@@ -1,9 +1,7 @@
 package dev.orrery.scenarios.explain;
 
-import dev.orrery.reports.document.Codec;
-import dev.orrery.reports.document.Keys;
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.explain.LineCounts.Executed;
+import dev.orrery.scenarios.SystemSpec;
 import dev.orrery.scenarios.language.Overrides;
 import dev.orrery.scenarios.language.keys.Catalog;
 import dev.orrery.scenarios.language.keys.ScenarioReader;
@@ -19,78 +17,77 @@ import dev.orrery.scenarios.shrink.Neighbours;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.RandomStream;
 import dev.orrery.sim.random.Seed;
+import java.util.BitSet;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceConfigurationError;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /**
- * The source lines that similar failing runs execute more often than similar passing runs, ranked by the Ochiai coefficient (Abreu et al.,
- * On the Accuracy of Spectrum-based Fault Localization, 2007). A faulty line that every run executes cannot be found in this way.
+ * The comparison of the code that each step of a failed run executes with similar failing and passing runs. This is
+ * spectrum-based fault localization, with the outcomes of comparisons as in Liblit et al., Scalable Statistical Bug Isolation, 2005.
  *
- * @param best the best line of each of up to three steps
- * @param failing the number of failing runs
+ * @param bySteps the result for each step that runs the system's code
+ * @param failing the number of failing runs, including the explained run
  * @param passing the number of passing runs
- * @param problem the reason why there are no lines; empty if there are some
+ * @param problem the reason why the runs could not be compared; empty if they were
  */
-public record SuspectLines(List<Suspect> best, int failing, int passing, String problem) {
-    /** The lines as a part of {@code explanation.json}. */
-    public static final Codec<SuspectLines> CODEC = Codec.object(keys -> new SuspectLines(
-            keys.key("lines", SuspectLines::best, Codec.list(Codec.object(SuspectLines::suspect))),
-            keys.key("failing", SuspectLines::failing, Codec.INDEX),
-            keys.key("passing", SuspectLines::passing, Codec.INDEX),
-            keys.key("problem", SuspectLines::problem, Codec.TEXT)));
-
+public record SuspectLines(Map<Long, Step> bySteps, int failing, int passing, String problem) {
     /** The only part of Orrery of which a second copy can run. */
     private static final Project ALGORITHMS = new Project("dev.orrery.algorithms");
 
-    private static final int MAX_SUSPECTS = 3;
-    private static final int MAX_RUNS = 300;
+    private static final String DIFFERENT_COPY = "a second copy of the system's classes does not reproduce the run";
 
-    /** The minimum difference between the fractions of failing and of passing runs that execute a suspect line. */
-    private static final double MIN_CONTRAST = 0.1;
+    private static final int MIN_RUNS = 20;
+    private static final int MAX_RUNS = 300;
 
     /** The limit on the events of all runs, which take a few seconds. */
     private static final long MAX_EVENTS = 250_000;
 
     /**
-     * A suspect line.
+     * A call of a method, or one outcome of a comparison.
      *
-     * @param step the last step that executes it
-     * @param failing the number of failing runs that execute it
-     * @param passing the number of passing runs that execute it
+     * @param failing the number of failing runs in which it occurs
+     * @param passing the number of passing runs in which it occurs
+     * @param contrast the fraction of the failing runs minus the fraction of the passing runs; 0 if no run passed
      */
-    public record Suspect(long step, String file, int line, String method, int failing, int passing) {}
+    public record Line(String file, int number, String method, int failing, int passing, double contrast) {}
 
-    /** A line of the explained run, with the numbers of similar runs that execute it. */
+    /**
+     * The code of one step.
+     *
+     * @param line the line with the highest contrast
+     * @param pathContrast the contrast of all its outcomes together
+     * @param unique the number of its outcomes that no other step of the explained run has
+     */
+    public record Step(Line line, double pathContrast, long unique) {}
+
+    /** The numbers of the explained run's steps, and of the runs, that have an outcome or a path. */
     private static final class Tally {
-        final Executed executed;
-        int failing;
+        int steps;
+        int failing = 1;
         int passing;
 
-        Tally(Executed executed) {
-            this.executed = executed;
+        double contrast(Tally all) {
+            return all.passing == 0 ? 0 : Math.max(0, (double) failing / all.failing - (double) passing / all.passing);
         }
     }
 
-    private static Suspect suspect(Keys<Suspect> keys) {
-        return new Suspect(
-                keys.key("step", Suspect::step, Codec.NUMBER),
-                keys.key("file", Suspect::file, Codec.TEXT),
-                keys.key("line", Suspect::line, Codec.INDEX),
-                keys.key("method", Suspect::method, Codec.TEXT),
-                keys.key("failing", Suspect::failing, Codec.INDEX),
-                keys.key("passing", Suspect::passing, Codec.INDEX));
-    }
-
     private static SuspectLines none(String problem) {
-        return new SuspectLines(List.of(), 0, 0, problem);
+        return new SuspectLines(Map.of(), 0, 0, problem);
     }
 
-    /** Ranks the lines of a failed run. */
+    /** Ranks the lines of a failed run whose system is on the class path. */
+    public static SuspectLines of(Subject subject, Seed seed, String check, Progress progress) {
+        return of(subject, seed, check, subject.scenario().system().provider().getClass(), Catalog::of, progress);
+    }
+
     static SuspectLines of(FinishedRun run, RunVariations variations) {
         return of(run, run.executedScenario().system().provider().getClass(), Catalog::of, variations);
     }
@@ -115,8 +112,12 @@ public record SuspectLines(List<Suspect> best, int failing, int passing, String 
     private static SuspectLines of(
             FinishedRun run, Class<?> system, Function<ClassLoader, Catalog> catalog, RunVariations variations) {
         Project project = Project.of(system.getName());
-        if (project.isOrrery() && !project.equals(ALGORITHMS)) {
+        SystemSpec spec = run.executedScenario().system();
+        long length = run.result().extent().events();
+        if (spec.isExternal() || spec.hooks().hasSlowRuns() || (project.isOrrery() && !project.equals(ALGORITHMS))) {
             return none("the system is not Java code that uses Orrery's API");
+        } else if (length > MAX_EVENTS / MIN_RUNS) {
+            return none("the run is too long to compare it with similar runs, so shrink it first");
         }
         try {
             LineCounts counts = new LineCounts();
@@ -126,13 +127,16 @@ public record SuspectLines(List<Suspect> best, int failing, int passing, String 
                     .scenario();
             RunOptions options = RunOptions.LEAN.observer(counts);
             // The first run also initializes classes, whose lines no other run executes.
-            if (copy == null
-                    || !variations.fails(copy, options)
-                    || variations.run(copy, options).result().extent().digest()
-                            != run.result().extent().digest()) {
-                return none("a second copy of the system's classes does not reproduce the run");
+            if (copy == null || !variations.fails(copy, options)) {
+                return none(DIFFERENT_COPY);
             }
-            return rank(copy, run.result().extent().events(), counts, probes, variations);
+            Map<Long, BitSet> steps = new TreeMap<>();
+            counts.recordSteps(steps);
+            long digest = variations.run(copy, options).result().extent().digest();
+            counts.recordSteps(null);
+            return digest == run.result().extent().digest()
+                    ? rank(copy, length, steps, counts, probes, variations)
+                    : none(DIFFERENT_COPY);
         } catch (CancellationException cancelled) {
             throw cancelled;
         } catch (ReflectiveOperationException | RuntimeException | LinkageError | ServiceConfigurationError failed) {
@@ -141,73 +145,76 @@ public record SuspectLines(List<Suspect> best, int failing, int passing, String 
     }
 
     private static SuspectLines rank(
-            Scenario scenario, long steps, LineCounts counts, LineProbes probes, RunVariations variations) {
-        List<Tally> tallies = counts.executed().stream().map(Tally::new).toList();
+            Scenario scenario,
+            long length,
+            Map<Long, BitSet> steps,
+            LineCounts counts,
+            LineProbes probes,
+            RunVariations variations) {
+        Map<Integer, Tally> outcomes = new HashMap<>();
+        Map<BitSet, Tally> paths = new HashMap<>();
+        for (BitSet path : steps.values()) {
+            paths.putIfAbsent(path, new Tally());
+            path.stream().forEach(outcome -> outcomes.computeIfAbsent(outcome, _ -> new Tally()).steps++);
+        }
+        Tally all = new Tally();
         RandomStream random = new RandomStream(variations.seed().key("suspects"));
-        int failing = 0;
-        int passing = 0;
         long events = 0;
         for (int number = 0; number < MAX_RUNS && events < MAX_EVENTS; number++) {
             RunOptions options = RunOptions.LEAN.observer(counts);
+            // A third of the runs share their start with the explained run, so they show from which step on it is bound
+            // to fail.
             boolean isReseeded = number % 3 == 2;
             RunResult result = variations
                     .run(
                             Neighbours.of(scenario, variations.seed(), isReseeded ? 0 : number),
                             isReseeded
-                                    ? options.reseeding(new Reseeding(random.below(steps + 1), new Seed(random.next())))
+                                    ? options.reseeding(
+                                            new Reseeding(random.below(length + 1), new Seed(random.next())))
                                     : options)
                     .result();
             events += result.extent().events();
             int fails = variations.fails(result) ? 1 : 0;
             int passes = Signature.of(result).isEmpty() ? 1 : 0;
-            failing += fails;
-            passing += passes;
-            for (Tally tally : tallies) {
-                if (counts.wasExecuted(tally.executed.line())) {
-                    tally.failing += fails;
-                    tally.passing += passes;
-                }
-            }
+            BitSet reached = counts.paths().collect(BitSet::new, BitSet::or, BitSet::or);
+            Stream.of(
+                            Stream.of(all),
+                            counts.paths().map(paths::get),
+                            reached.stream().mapToObj(outcomes::get))
+                    .flatMap(tallies -> tallies.filter(Objects::nonNull))
+                    .forEach(tally -> {
+                        tally.failing += fails;
+                        tally.passing += passes;
+                    });
         }
-        List<Suspect> best = best(tallies, failing, passing, probes);
-        String problem = "no line separates the " + failing + " failing from the " + passing + " passing similar runs";
-        return new SuspectLines(best, failing, passing, best.isEmpty() ? problem : "");
+        Map<Long, Step> bySteps = new TreeMap<>();
+        steps.forEach((step, path) -> bySteps.put(
+                step,
+                step(
+                        path,
+                        Objects.requireNonNull(paths.get(path)),
+                        outcome -> Objects.requireNonNull(outcomes.get(outcome)),
+                        all,
+                        probes)));
+        return new SuspectLines(bySteps, all.failing, all.passing, "");
     }
 
-    /** Returns the lines that score higher than a line that every run executes, at most one for each step. */
-    private static List<Suspect> best(List<Tally> tallies, int failing, int passing, LineProbes probes) {
-        Map<Long, Suspect> byStep = new LinkedHashMap<>();
-        tallies.stream()
-                .filter(tally -> score(tally.failing, tally.passing) > score(failing, passing))
-                .filter(tally -> (double) tally.failing / failing - (double) tally.passing / passing >= MIN_CONTRAST)
-                .sorted(Comparator.<Tally>comparingDouble(tally -> -score(tally.failing, tally.passing))
-                        .thenComparingInt(tally -> tally.executed.steps())
-                        .thenComparingLong(tally -> -tally.executed.lastStep()))
-                .forEachOrdered(tally -> {
-                    LineProbes.Line line = probes.line(tally.executed.line());
-                    long step = tally.executed.lastStep();
-                    byStep.putIfAbsent(
-                            step,
-                            new Suspect(step, line.file(), line.number(), line.method(), tally.failing, tally.passing));
-                });
-        return byStep.values().stream().limit(MAX_SUSPECTS).toList();
-    }
-
-    /** Returns the Ochiai coefficient without its constant factor. */
-    private static double score(int failing, int passing) {
-        return failing == 0 ? 0 : failing / Math.sqrt(failing + passing);
-    }
-
-    /** Describes the suspects. */
-    public List<String> lines() {
-        return best.isEmpty()
-                ? List.of("none: " + problem)
-                : best.stream()
-                        .map(each ->
-                                "step " + each.step() + "  " + each.file() + ":" + each.line() + " in " + each.method()
-                                        + ", executed in " + each.failing() + " of " + failing + " failing and "
-                                        + each.passing() + " of "
-                                        + passing + " passing runs")
-                        .toList();
+    /** Summarizes the path of a step. Among lines with the same contrast, a rare comparison is the most specific. */
+    private static Step step(BitSet path, Tally whole, IntFunction<Tally> tallies, Tally all, LineProbes probes) {
+        int best = path.stream()
+                .boxed()
+                .max(Comparator.<Integer>comparingDouble(
+                                outcome -> tallies.apply(outcome).contrast(all))
+                        .thenComparingInt(outcome -> -tallies.apply(outcome).steps)
+                        .thenComparing(outcome -> probes.line(outcome).isComparison()))
+                .orElseThrow();
+        LineProbes.Line line = probes.line(best);
+        Tally tally = tallies.apply(best);
+        return new Step(
+                new Line(line.file(), line.number(), line.method(), tally.failing, tally.passing, tally.contrast(all)),
+                whole.contrast(all),
+                path.stream()
+                        .filter(outcome -> tallies.apply(outcome).steps == 1)
+                        .count());
     }
 }

@@ -1,29 +1,24 @@
 package dev.orrery.scenarios.explain;
 
 import dev.orrery.scenarios.Scenario;
-import dev.orrery.scenarios.StandingCheck;
 import dev.orrery.scenarios.coverage.ClassFile;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.run.FinishedRun;
 import dev.orrery.scenarios.run.Subject;
 import dev.orrery.scenarios.run.observe.RunOptions;
+import dev.orrery.scenarios.run.play.Deadlines;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.check.Check;
 import dev.orrery.sim.random.Seed;
-import dev.orrery.sim.time.Durations;
 import dev.orrery.sim.trace.Trace;
 import dev.orrery.sim.trace.TraceStep;
 import java.util.AbstractList;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,27 +27,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param all the recorded steps up to the violation
  * @param rows the steps that are most likely to explain it, each perhaps with its continuation
- * @param suspects the suspect lines; null if they were not looked for
+ * @param lines the comparison with similar runs; null if there was none
+ * @param suspects the steps that are most likely faulty, the likeliest first; empty without that comparison
+ * @param stall the stall; null unless a liveness check failed
  * @param focus the keys and values that the violation is about
  * @param from the virtual time in nanoseconds before which no steps were kept; 0 if all were
  */
 public record Timeline(
         List<TraceStep> all,
         List<List<TraceStep>> rows,
-        @Nullable SuspectLines suspects,
+        @Nullable SuspectLines lines,
+        List<Suspect> suspects,
+        @Nullable Stall stall,
         Focus focus,
         long from) {
     private static final int KEY_STEPS = 28;
     private static final int MAX_OPERATIONS = 5;
-    private static final int MAX_CONSEQUENCES = 10;
 
     /** The maximum width of a line in columns, which leaves room for indentation. */
     public static final int WIDTH = 106;
 
     /** Runs a failing scenario, and returns its timeline. */
-    public static Timeline of(Subject subject, Seed seed, String check, Progress progress) {
+    public static Timeline of(
+            Subject subject, Seed seed, String check, @Nullable SuspectLines lines, Progress progress) {
         FinishedRun run = ExplainedRun.record(subject, seed, RunOptions.LEAN.progress(progress), (trace, event) -> {});
-        return of(run.trace(), subject.scenario(), run.result(), check, null, Progress.NONE);
+        return of(run.trace(), subject.scenario(), run.result(), check, lines, Progress.NONE);
     }
 
     static Timeline of(
@@ -60,7 +59,7 @@ public record Timeline(
             Scenario scenario,
             RunResult result,
             String check,
-            @Nullable SuspectLines suspects,
+            @Nullable SuspectLines lines,
             Progress progress) {
         List<TraceStep> all = trace.steps();
         List<TraceStep> steps = cancellable(all, progress);
@@ -70,13 +69,19 @@ public record Timeline(
                 .findFirst();
         String message = verdict.map(CheckVerdict::brief).orElse("");
         Focus focus = new Focus(steps, message, calls(scenario, check));
-        Set<Long> evidence = evidence(steps, verdict);
+        Optional<Stall> stall = verdict.filter(_ -> Deadlines.isLiveness(scenario, check))
+                .flatMap(
+                        failed -> Stall.of(trace, steps, failed, result.system().clients()));
+        Map<Long, Suspect.Part> evidence = stall.map(Timeline::evidence).orElseGet(() -> evidence(steps, verdict));
         KeySteps selection = new KeySteps(
                 steps,
                 focus,
-                step -> evidence.contains(step.number()) && !step.node().isEmpty(),
+                step -> evidence.containsKey(step.number()) && !step.node().isEmpty(),
                 message);
-        return new Timeline(all, selection.select(KEY_STEPS), suspects, focus, trace.from());
+        List<Suspect> suspects = lines == null ? List.of() : Suspect.among(steps, evidence, selection, lines);
+        List<List<TraceStep>> rows =
+                selection.select(KEY_STEPS, suspects.stream().map(Suspect::step).toList());
+        return new Timeline(all, rows, lines, suspects, stall.orElse(null), focus, trace.from());
     }
 
     /** Returns a view that throws once the progress is cancelled, because the passes over a long run take seconds. */
@@ -95,33 +100,27 @@ public record Timeline(
         };
     }
 
-    /** Returns the numbers of the steps that show the violation. */
-    private static Set<Long> evidence(List<TraceStep> steps, Optional<CheckVerdict> verdict) {
-        List<Integer> operations = verdict.map(CheckVerdict::operations).orElse(List.of());
-        Set<Long> evidence = new HashSet<>();
-        evidence.add(verdict.map(CheckVerdict::step)
-                .orElse(steps.isEmpty() ? 0 : steps.get(steps.size() - 1).number()));
+    /** Returns the steps that show a violation, by their numbers. */
+    private static Map<Long, Suspect.Part> evidence(List<TraceStep> steps, Optional<CheckVerdict> verdict) {
+        Map<Long, Suspect.Part> evidence = new HashMap<>();
         Map<Integer, Long> lastSteps = new HashMap<>();
         steps.forEach(step -> step.operations().forEach(operation -> lastSteps.put(operation, step.number())));
-        operations.stream()
+        verdict.map(CheckVerdict::operations).orElse(List.of()).stream()
                 .limit(MAX_OPERATIONS)
-                .forEach(operation -> evidence.add(lastSteps.getOrDefault(operation, 0L)));
-        if (!operations.isEmpty() && verdict.orElseThrow().name().equals(StandingCheck.AVAILABILITY.text())) {
-            evidence.addAll(consequences(steps, operations.get(0)));
-        }
+                .forEach(operation -> evidence.put(lastSteps.getOrDefault(operation, 0L), Suspect.Part.OPERATION));
+        evidence.put(
+                verdict.map(CheckVerdict::step)
+                        .orElse(steps.isEmpty() ? 0 : steps.getLast().number()),
+                Suspect.Part.VIOLATION);
         return evidence;
     }
 
-    /** Returns the numbers of the first steps that an operation caused. No chain of messages leads back to them from its timeout. */
-    private static List<Long> consequences(List<TraceStep> steps, int operation) {
-        List<Integer> caused = new ArrayList<>();
-        for (int i = 0; i < steps.size() && caused.size() < MAX_CONSEQUENCES; i++) {
-            TraceStep step = steps.get(i);
-            if (caused.isEmpty() ? step.operations().contains(operation) : caused.contains(step.cause())) {
-                caused.add(i);
-            }
-        }
-        return caused.stream().map(i -> steps.get(i).number()).toList();
+    /** Returns the steps that show a stall. The step in which its deadline passes shows nothing. */
+    private static Map<Long, Suspect.Part> evidence(Stall stall) {
+        Map<Long, Suspect.Part> evidence = new HashMap<>();
+        stall.messages().forEach(step -> evidence.put(step.number(), Suspect.Part.REPEATS));
+        evidence.put(stall.progress().number(), Suspect.Part.LAST_PROGRESS);
+        return evidence;
     }
 
     /** Returns the names of the methods and fields that an invariant uses, such as {@code commitIndex}. */
@@ -147,37 +146,8 @@ public record Timeline(
                 .toList();
     }
 
-    /** Returns the abbreviated key steps in up to {@link #WIDTH} columns, or one line for each step with every value in full. */
-    public List<String> lines(boolean isComplete) {
-        return isComplete
-                ? withGap(all.stream()
-                        .map(step -> margin(step) + (step.node() + " " + String.join("; ", step.phrases())).strip()))
-                : lines(WIDTH);
-    }
-
-    /** Returns the abbreviated key steps in up to the given number of columns. */
-    public List<String> lines(int width) {
-        StepText text = new StepText(this);
-        return withGap(rows.stream()
-                .flatMap(row ->
-                        StepText.wrap(
-                                margin(row.get(0)),
-                                text.phrases(row, width - margin(row.get(0)).length()),
-                                width)
-                                .stream()));
-    }
-
-    private List<String> withGap(Stream<String> steps) {
-        String gap = "(the run is too long to show its steps before " + Durations.brief(from) + ")";
-        return Stream.concat(Stream.of(gap).filter(line -> from > 0), steps).toList();
-    }
-
-    private String margin(TraceStep step) {
-        int width = Long.toString(all.get(all.size() - 1).number()).length();
-        return String.format(
-                Locale.ROOT,
-                "%" + width + "s %7s  ",
-                step.node().isEmpty() ? "" : step.number(),
-                Durations.brief(step.at()));
+    /** Returns the suspects, the stall and the key steps in up to {@link #WIDTH} columns. */
+    public List<String> text() {
+        return new TimelineText(this, WIDTH).lines();
     }
 }

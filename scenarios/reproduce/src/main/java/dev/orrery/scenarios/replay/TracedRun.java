@@ -60,7 +60,8 @@ public final class TracedRun {
     public FinishedRun always() throws FolderException {
         FinishedRun run = traced(any -> true);
         if (hasFailed(run) && run.result().extent().events() <= MAX_EXPLAINED) {
-            Optional<String> steps = KeyStepsText.of(subject, run.result(), options.progress());
+            Optional<String> steps =
+                    KeyStepsText.of(subject, run.result(), /* withSuspects= */ false, options.progress());
             if (steps.isPresent()) {
                 folder.write(KeyStepsFile.NAME, out -> out.write(steps.get()));
             }

@@ -50,7 +50,9 @@ final class TimelineTest {
         Focus focus = new Focus(steps, VIOLATION, List.of());
         return new Timeline(
                 steps,
-                new KeySteps(steps, focus, step -> step.number() == steps.size(), VIOLATION).select(count),
+                new KeySteps(steps, focus, step -> step.number() == steps.size(), VIOLATION).select(count, List.of()),
+                null,
+                List.of(),
                 null,
                 focus,
                 0);
@@ -61,7 +63,8 @@ final class TimelineTest {
     }
 
     private List<String> lastChanges() {
-        List<String> phrases = new StepText(timeline(1)).phrases(List.of(steps.get(steps.size() - 1)), Timeline.WIDTH);
+        List<String> phrases =
+                new StepText(timeline(1).focus()).phrases(List.of(steps.get(steps.size() - 1)), Timeline.WIDTH);
         return phrases.subList(1, phrases.size());
     }
 
@@ -104,7 +107,7 @@ final class TimelineTest {
         step("Append {id: 123456789, round: 0, term: 2, entries: [{key: 0, value: 7}]}");
         assertEquals(
                 List.of("n1 Append {id: 123456789, round: 0, term: 2, entries: [{key: 0, value: 7}]}"),
-                new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
+                new StepText(timeline(1).focus()).phrases(steps, Timeline.WIDTH));
     }
 
     @Test
@@ -115,7 +118,7 @@ final class TimelineTest {
         assertEquals(
                 List.of(
                         "n1 Write {a: 1, b: 2, c: 3, key: 7, …, versions: [{dot: {n: 1}, …, value: 7}, {dot: {n: 2}, …, value: 8}]}"),
-                new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
+                new StepText(timeline(1).focus()).phrases(steps, Timeline.WIDTH));
     }
 
     @Test
@@ -159,8 +162,8 @@ final class TimelineTest {
     @ValueSource(strings = {"x", "term: 1, "})
     void onlyTheCompleteTimelineExceedsTheWidth(String part) {
         step(part.repeat(300), change("term", "1", "2"));
-        assertTrue(timeline(1).lines(60).stream().allMatch(line -> line.length() <= 60));
-        assertTrue(timeline(1).lines(true).get(0).contains(part.repeat(300)));
+        assertTrue(new TimelineText(timeline(1), 60).keySteps().stream().allMatch(line -> line.length() <= 60));
+        assertTrue(new TimelineText(timeline(1), 60).allSteps().get(0).contains(part.repeat(300)));
     }
 
     @Test
@@ -187,7 +190,7 @@ final class TimelineTest {
         step("has synced log[0..9]", 0, List.of(new Effect(Kind.SEND, "sends Ack {ts: 1} to c1")));
         assertEquals(
                 List.of("n1 Put", "sends Ack to c1 in step 2"),
-                new StepText(timeline(1)).phrases(steps, Timeline.WIDTH));
+                new StepText(timeline(1).focus()).phrases(steps, Timeline.WIDTH));
     }
 
     @Test

@@ -179,15 +179,20 @@ public final class Draft implements AutoCloseable {
 
     /** Moves the files into the directory, and keeps all files with other names. */
     public void commit() throws FolderException {
-        publish(false);
+        publish(false, true);
+    }
+
+    /** Commits files that extend their earlier versions, so that no note has to report a loss. */
+    public void extend() throws FolderException {
+        publish(false, false);
     }
 
     /** Moves the files into the directory, and deletes the rest of an earlier result of the same kind. */
     public void replaceResult() throws FolderException {
-        publish(true);
+        publish(true, true);
     }
 
-    private void publish(boolean wholeResult) throws FolderException {
+    private void publish(boolean wholeResult, boolean mayLose) throws FolderException {
         Path subject = shown(directory);
         TURN.lock();
         try {
@@ -199,7 +204,7 @@ public final class Draft implements AutoCloseable {
                 staging.exchange(kind == OutputKind.NEW ? List.of() : names, names);
             } else {
                 List<String> lost = replace(names, wholeResult);
-                if (!lost.isEmpty()) {
+                if (mayLose && !lost.isEmpty()) {
                     Path replaced = lost.size() == 1 && !wholeResult ? directory.resolve(lost.get(0)) : subject;
                     Invocation.note((wholeResult ? "replaced the earlier result in " : "replaced ") + replaced);
                 }

@@ -11,11 +11,19 @@ public final class KeyStepsFile {
     /** The name in a run directory. */
     public static final String NAME = "key-steps.txt";
 
+    /** The start of a line with a suspect step. */
+    public static final String SUSPECT = "* ";
+
     private KeyStepsFile() {}
 
     /** Returns the lines of a run directory's file; none if it does not exist. */
     public static List<String> read(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         return Files.isRegularFile(file) ? TextFile.read(file).lines().toList() : List.of();
+    }
+
+    /** Returns whether the lines of a file mark any step as a suspect. */
+    public static boolean hasSuspects(List<String> lines) {
+        return lines.stream().anyMatch(line -> line.startsWith(SUSPECT));
     }
 }

@@ -11,8 +11,8 @@ import dev.orrery.scenarios.explain.Refusals;
 import dev.orrery.scenarios.explain.SlowOperations;
 import dev.orrery.scenarios.explain.SlowOperations.Request;
 import dev.orrery.scenarios.explain.SlowOperations.Waiting;
-import dev.orrery.scenarios.explain.SuspectLines;
 import dev.orrery.scenarios.explain.Timeline;
+import dev.orrery.scenarios.explain.TimelineText;
 import dev.orrery.scenarios.result.CheckVerdict;
 import dev.orrery.scenarios.result.ExecutedPlan.Step;
 import dev.orrery.scenarios.result.FailureProbability;
@@ -22,6 +22,7 @@ import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneOutages;
+import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
@@ -30,6 +31,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The explanation of a failed run, as text. */
 public final class ExplanationSummary {
@@ -41,9 +44,6 @@ public final class ExplanationSummary {
     private static final int MIN_JUMP = 30;
 
     private static final long MIN_QUEUED_NANOS = 10_000_000;
-
-    /** The number of events from which on a failed run should be shrunk before it is explained. */
-    private static final long MANY_EVENTS = 1000;
 
     private final Explanation explanation;
     private final RunResult result;
@@ -61,9 +61,29 @@ public final class ExplanationSummary {
         this.width = width;
     }
 
-    /** Returns the lines for people, which may suggest a command that shrinks the run. */
-    public List<String> lines(String shrinkCommand) {
+    /**
+     * Returns the lines for people.
+     *
+     * @param shrunk the shrinking that gave the explained run; null if the user named that run
+     * @param next the files and commands to list at the end, each after its label
+     */
+    public List<String> lines(@Nullable ShrinkResult shrunk, List<List<String>> next) {
         addFailure();
+        if (shrunk != null) {
+            lines.add(INDENT + "shrunk first, from "
+                    + Format.count(shrunk.before().events(), "event") + " to "
+                    + Format.count(shrunk.after().events())
+                    + (shrunk.atFixedPoint() ? "" : " (not minimal: the budget ran out)")
+                    + ". The steps and faults are those in the shrunk case");
+        }
+        Timeline timeline = explanation.timeline();
+        TimelineText steps = timeline == null || !(verbose || explanation.log().isEmpty())
+                ? null
+                : new TimelineText(
+                        timeline, Math.min(Timeline.WIDTH, Math.max(width, Terminal.columns()) - INDENT.length()));
+        if (steps != null) {
+            steps.findings().forEach(section -> addSteps(section.heading(), section.lines()));
+        }
         SlowOperations slow = explanation.slow();
         if (slow != null) {
             addEvidence(slow);
@@ -72,9 +92,10 @@ public final class ExplanationSummary {
         if (ablation != null) {
             addFaults(ablation);
         }
-        Timeline timeline = explanation.timeline();
-        if (timeline != null && (verbose || explanation.log().isEmpty())) {
-            addSteps(timeline);
+        if (steps != null) {
+            boolean isAll = verbose
+                    || steps.timeline().key().size() == steps.timeline().all().size();
+            addSteps(isAll ? "Steps" : "Key steps (-v shows all)", verbose ? steps.allSteps() : steps.keySteps());
         }
         if (!explanation.log().isEmpty()) {
             addHeading(verbose ? "Log" : "Log (-v also shows the messages)");
@@ -83,15 +104,6 @@ public final class ExplanationSummary {
         FailureProbability probability = explanation.probability();
         if (probability != null) {
             addProbability(probability);
-        }
-        if (explanation.verdict() != null
-                && result.extent().events() > MANY_EVENTS
-                && explanation.runs() > 0
-                && !result.source().scenario().endsWith("-shrunk")) {
-            lines.add("");
-            lines.add("This run has " + Format.count(result.extent().events())
-                    + " events. A smaller run is easier to understand:");
-            lines.add(INDENT + shrinkCommand);
         }
         if (explanation.runs() == 0) {
             lines.add("");
@@ -102,11 +114,10 @@ public final class ExplanationSummary {
             lines.add("skipped for lack of time: " + String.join(", ", explanation.skipped())
                     + ". Raise --budget to see them.");
         }
-        return verbose
-                ? lines
-                : lines.stream()
-                        .flatMap(line -> TextLayout.fit(line, MAX_WIDTH).stream())
-                        .toList();
+        Stream<String> text =
+                lines.stream().flatMap(line -> verbose ? Stream.of(line) : TextLayout.fit(line, MAX_WIDTH).stream());
+        Stream<String> fields = next.stream().map(field -> TextLayout.field(field.getFirst(), field.getLast()));
+        return (next.isEmpty() ? text : Stream.concat(text, Stream.concat(Stream.of(""), fields))).toList();
     }
 
     private void addFailure() {
@@ -223,18 +234,9 @@ public final class ExplanationSummary {
         };
     }
 
-    private void addSteps(Timeline timeline) {
-        boolean isAll = verbose || timeline.key().size() == timeline.all().size();
-        addHeading(isAll ? "Steps" : "Key steps (-v shows all)");
-        List<String> steps = verbose
-                ? timeline.lines(true)
-                : timeline.lines(Math.min(Timeline.WIDTH, Math.max(width, Terminal.columns()) - INDENT.length()));
+    private void addSteps(String heading, List<String> steps) {
+        addHeading(heading);
         steps.forEach(line -> lines.add(INDENT + MessageFormatter.plain(line)));
-        SuspectLines suspects = timeline.suspects();
-        if (suspects != null) {
-            addHeading("Suspect lines (hints from similar runs)");
-            suspects.lines().forEach(line -> lines.add(INDENT + line));
-        }
     }
 
     private void addFaults(Ablation ablation) {
