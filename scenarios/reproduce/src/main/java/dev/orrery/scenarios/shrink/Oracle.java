@@ -114,6 +114,10 @@ final class Oracle {
      * scenarios without a known result.
      */
     boolean fails(Scenario candidate) {
+        // Writing the remaining candidates of a scenario with many faults takes longer than an interrupt may.
+        if (isCancelled()) {
+            return false;
+        }
         Subject subject = Subject.of(candidate, ScenarioWriter.write(candidate));
         Boolean known = results.get(subject.sha256());
         if (known != null) {
