@@ -117,6 +117,38 @@ final class SuspectStepsTest {
         assertFalse(Files.exists(run.resolve("shrunk.yaml")));
     }
 
+    @Test
+    void anotherSeedLeavesTheCaseOfTheStoredRunAlone() throws IOException {
+        Path run = run(LONG);
+
+        assertFalse(explain(run, "--seed", "6").path("shrunk").isNull());
+        assertFalse(Files.exists(run.resolve("shrunk.yaml")));
+    }
+
+    @Test
+    void editedCaseIsKept() throws IOException {
+        Path run = run(LONG);
+        Path edited = Files.writeString(run.resolve("shrunk.yaml"), "# My notes.");
+
+        assertFalse(suspects(explain(run)).isEmpty());
+        assertEquals("# My notes.", Files.readString(edited));
+    }
+
+    @Test
+    void systemThatIsOnlyLateHasNoStall() throws IOException {
+        JsonNode explanation = explain(run("""
+                name: late
+                seed: 1
+                system: {name: raft-kv, nodes: 3}
+                duration: 5s
+                workload: {name: register, rate: 10/s}
+                faults: [{partition: n3, at: 2s, for: 1s}]
+                heal: {at: 3s, converge-within: 1ms}
+                """), "--budget", "0s");
+
+        assertTrue(explanation.path("stall").isNull(), explanation::toString);
+    }
+
     private Path run(String scenario) throws IOException {
         Path file = Files.writeString(directory.resolve("scenario.yaml"), scenario);
         orrery("run", file.toString(), "--out", directory.resolve("runs").toString());

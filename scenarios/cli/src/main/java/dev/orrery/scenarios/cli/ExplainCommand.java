@@ -13,6 +13,7 @@ import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explain.ExplanationJson;
 import dev.orrery.scenarios.explain.RunExplainer;
 import dev.orrery.scenarios.explain.RunExplainer.Depth;
+import dev.orrery.scenarios.explain.Shrinking;
 import dev.orrery.scenarios.invocation.Reproduction;
 import dev.orrery.scenarios.invocation.UsageException;
 import dev.orrery.scenarios.library.Library;
@@ -21,17 +22,16 @@ import dev.orrery.scenarios.output.Draft;
 import dev.orrery.scenarios.output.FolderException;
 import dev.orrery.scenarios.output.OutputKind;
 import dev.orrery.scenarios.output.RunFolder;
-import dev.orrery.scenarios.regression.SavedCase;
 import dev.orrery.scenarios.replay.UnreadableRunException;
 import dev.orrery.scenarios.rerun.ExplainedCase;
 import dev.orrery.scenarios.rerun.StoredCounterexample;
 import dev.orrery.scenarios.rerun.ViewerFiles;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.scenarios.source.RunArgument;
 import dev.orrery.scenarios.source.ScenarioSource;
 import dev.orrery.sim.Progress;
 import dev.orrery.sim.random.Seed;
+import dev.orrery.sim.time.Durations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Explains a failure or an outage, or any name or error code.",
             "",
-            "For a failed check, shows up to three suspect steps with their source lines, the faults and deliveries that the failure requires, and the key steps with their changes of state. For a stall, shows the last progress and the exchange that repeats. To find these, Orrery reruns the scenario with small changes. It first shrinks a run of over 1,000 events. With -v, it shows every step, and the probability of the failure over time.",
+            "For a failed check, shows up to three suspect steps with their source lines, the faults and deliveries that the failure requires, and the key steps with their changes of state. For a stall, shows the last progress and the exchange that repeats. To find these, Orrery reruns the scenario with small changes. It first shrinks a run of over 200 events. With -v, it shows every step, and the probability of the failure over time.",
             "For missed thresholds or an outage, reruns the seed without each fault. It shows the operations that waited longest, the servers that their"
                     + " clients contacted, and what happened in the meantime. With --points or --tries, also shows"
                     + " the probability of missing the threshold.",
@@ -64,7 +64,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             " 0:explained",
             " 2:the name is unknown, or the run cannot be read",
-            " 3:the run has neither a failure nor an outage, so there is nothing to explain, or its first rerun exceeds --budget"
+            " 3:the run has neither a failure nor an outage, so there is nothing to explain, or its first rerun exceeds --budget by 5s"
         },
         footer = {
             "%nExamples:%n",
@@ -84,6 +84,9 @@ final class ExplainCommand extends Subcommand {
     private static final int TRIES_OF_A_PROGRAM = 4;
 
     private static final long DEFAULT_BUDGET_NANOS = 30_000_000_000L;
+
+    /** The time after the budget for selecting the steps, without which there is no explanation. */
+    private static final long GRACE_NANOS = 5_000_000_000L;
 
     /** An argument that is meant as a path. A slash is not enough, because bundled scenarios and metrics contain slashes too. */
     private static final Pattern PATH = Pattern.compile("(runs|\\.{0,2})/.*|.*\\.ya?ml");
@@ -180,9 +183,11 @@ final class ExplainCommand extends Subcommand {
             long started = System.nanoTime();
             LongFunction<BooleanSupplier> after = limit -> () -> System.nanoTime() - started > limit;
             ProgressDisplay display = outputOptions.of(json).progress();
+
             Progress ofRun = interruption
                     .cancelling(display.ofBar("rerunning"))
-                    .cancelledWhen(after.apply(budget != null && budget > 0 ? budget : Long.MAX_VALUE));
+                    .cancelledWhen(after.apply(
+                            budget != null && budget > 0 ? Durations.plus(budget, GRACE_NANOS) : Long.MAX_VALUE));
             Progress ofSearch =
                     interruption.cancelling(display.ofSearch("reruns finished in the search for the cause"));
             ExplainedCase shrunk;
@@ -193,7 +198,7 @@ final class ExplainCommand extends Subcommand {
                         ? null
                         : ExplainedCase.of(given, ofRun, ofSearch.cancelledWhen(after.apply(nanos / 2)))
                                 .orElse(null);
-                run = shrunk == null ? given : shrunk.save();
+                run = shrunk == null ? given : shrunk.run();
                 RunResult recorded = run.recorded();
                 explanation = explainer(run, ofSearch.cancelledWhen(after.apply(nanos)))
                         .explain(
@@ -211,7 +216,7 @@ final class ExplainCommand extends Subcommand {
             }
             return explanation.isEmpty()
                     ? reportPassed(given)
-                    : finish(explanation.get(), run, shrunk == null ? null : shrunk.shrunk());
+                    : finish(explanation.get(), run, shrunk == null ? null : shrunk.shrinking());
         }
     }
 
@@ -231,7 +236,7 @@ final class ExplainCommand extends Subcommand {
     }
 
     /** Stores the explanation in the run's directory if it has one, and prints it. */
-    private int finish(Explanation explanation, RunArgument run, @Nullable ShrinkResult shrunk) throws FolderException {
+    private int finish(Explanation explanation, RunArgument run, @Nullable Shrinking shrunk) throws FolderException {
         List<List<String>> files = new ArrayList<>();
         Path folder = run.folder();
         if (folder != null) {
@@ -245,11 +250,9 @@ final class ExplainCommand extends Subcommand {
                             Objects.requireNonNull(run.recorded()))
                     .ifPresent(page -> files.add(List.of("report", page.toString())));
         }
-        boolean isLong =
-                explanation.verdict() != null && explanation.result().extent().events() > ExplainedCase.MANY_EVENTS;
         if (shrunk != null
-                ? !shrunk.atFixedPoint()
-                : isLong && !SavedCase.isMinimal(run.subject().text())) {
+                ? !shrunk.isMinimal() || folder == null
+                : ExplainedCase.needsShrinking(run.subject(), explanation.result())) {
             files.add(List.of("shrink", shrinkCommand()));
         }
         return print(explanation, shrunk, files);
@@ -276,7 +279,7 @@ final class ExplainCommand extends Subcommand {
         return ExitCode.INCONCLUSIVE;
     }
 
-    private int print(Explanation explanation, @Nullable ShrinkResult shrunk, List<List<String>> next) {
+    private int print(Explanation explanation, @Nullable Shrinking shrunk, List<List<String>> next) {
         CommandOutput output = outputOptions.of(json);
         ExplanationSummary summary =
                 new ExplanationSummary(explanation, output.symbols(), Terminal.textWidth(), output.verbose());

@@ -138,6 +138,9 @@ final class ShrinkCommand extends Subcommand {
         if (out != null) {
             return Files.isDirectory(out) ? out.resolve(argument.name().replace('/', '-') + ".yaml") : out;
         }
-        return argument.directory().resolve(RunFolder.SHRUNK);
+        Path folder = argument.folder() == null
+                ? RunFolder.path(Path.of("runs"), argument.name(), argument.seed())
+                : argument.folder();
+        return folder.resolve(RunFolder.SHRUNK);
     }
 }

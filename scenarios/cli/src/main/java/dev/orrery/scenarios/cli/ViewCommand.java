@@ -80,7 +80,8 @@ final class ViewCommand extends Subcommand {
     }
 
     private void addViewerFiles() {
-        String missing = Files.exists(run.resolve(RunFolder.TRACE)) ? "key steps" : "trace";
+        String steps = Files.exists(run.resolve(KeyStepsFile.NAME)) ? "suspect steps" : "key steps";
+        String missing = Files.exists(run.resolve(RunFolder.TRACE)) ? steps : "trace";
         Optional<String> problem;
         try (ProgressDisplay display = outputOptions.of(false).progress()) {
             problem = ViewerFiles.complete(run, display.ofRun());

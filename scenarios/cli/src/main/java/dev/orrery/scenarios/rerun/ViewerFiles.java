@@ -49,9 +49,10 @@ public final class ViewerFiles {
             RunResult stored = SavedRun.result(directory);
             boolean hasTrace = Files.exists(directory.resolve(RunFolder.TRACE));
             // A counterexample has no plan, and no seed reproduces it.
-            boolean lacksSteps = !KeyStepsFile.hasSuspects(KeyStepsFile.read(directory))
-                    && Files.exists(directory.resolve(RunFolder.PLAN))
-                    && stored.checks().stream().anyMatch(check -> check.verdict() == Verdict.FAIL);
+            boolean lacksSteps =
+                    KeyStepsFile.read(directory).stream().noneMatch(line -> line.startsWith(KeyStepsFile.HEADING))
+                            && Files.exists(directory.resolve(RunFolder.PLAN))
+                            && stored.checks().stream().anyMatch(check -> check.verdict() == Verdict.FAIL);
             return hasTrace && !lacksSteps ? Optional.empty() : rerun(directory, stored, hasTrace, progress);
         } catch (InvalidScenarioException | NoSuchFileException unreadable) {
             return Optional.of(

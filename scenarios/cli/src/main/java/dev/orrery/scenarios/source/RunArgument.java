@@ -95,9 +95,11 @@ public record RunArgument(
         }
     }
 
-    /** Returns the directory of the run, which need not exist if the command line names a scenario. */
-    public Path directory() {
-        return folder == null ? RunFolder.path(Path.of("runs"), name, seed) : folder;
+    /** Returns whether this is the run that its directory stores, and not another seed or a changed scenario. */
+    public boolean isStored() {
+        return recorded != null
+                && recorded.source().seed().equals(seed)
+                && recorded.source().sha256().equals(subject.sha256());
     }
 
     /** Returns the same run of a changed scenario. */

@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The lines that show how a trial's run came to fail a check: its faults, its suspect steps and its key steps.
@@ -30,9 +32,18 @@ record FailureCause(
 
     /** Returns the steps, which the HTML report shows too. */
     Timeline timeline(Progress progress) {
-        Seed seed = result.source().seed();
-        SuspectLines lines = SuspectLines.of(subject, seed, check, method.type(), this::catalog, progress);
-        return Timeline.of(subject, seed, check, lines, progress);
+        return Timeline.of(subject, result.source().seed(), check, lines(progress), progress);
+    }
+
+    private @Nullable SuspectLines lines(Progress progress) {
+        long nanos = Settings.suspectNanos();
+        long started = System.nanoTime();
+        try {
+            Progress limited = progress.cancelledWhen(() -> System.nanoTime() - started >= nanos);
+            return SuspectLines.of(subject, result.source().seed(), check, method.type(), this::catalog, limited);
+        } catch (CancellationException outOfTime) {
+            return null;
+        }
     }
 
     List<String> faults(Progress progress) {

@@ -88,8 +88,16 @@ final class Settings {
 
     /** Returns whether a failure also gets its necessary faults, which takes a run for each fault and each pair. */
     static boolean explains() {
-        return get("orrery.explain", Option.flag("orrery.explain", false, "")::parse)
-                .orElse(false);
+        return explain().orElse(false);
+    }
+
+    /** Returns the time for the search for suspect steps, in nanoseconds. By default, it is the time for shrinking. */
+    static long suspectNanos() {
+        return explain().map(explains -> explains ? Long.MAX_VALUE : 0).orElseGet(Settings::shrinkNanos);
+    }
+
+    private static Optional<Boolean> explain() {
+        return get("orrery.explain", Option.flag("orrery.explain", false, "")::parse);
     }
 
     /** Returns the number of neighbours, and of original seeds, to try when a saved case passes. */

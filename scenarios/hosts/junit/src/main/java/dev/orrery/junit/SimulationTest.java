@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <tr><td>{@code orrery.seed}</td><td>runs only this seed, such as {@code 0x2A}</td></tr>
  * <tr><td>{@code orrery.seeds}</td><td>replaces {@link #seeds}: a number, or a range such as {@code 0x0..0xFFFF}</td></tr>
  * <tr><td>{@code orrery.shrink}</td><td>the time limit for shrinking a failed run, by default {@code 10s}; {@code 0s} disables it</td></tr>
- * <tr><td>{@code orrery.explain}</td><td>{@code true} adds the necessary faults to a failure</td></tr>
+ * <tr><td>{@code orrery.explain}</td><td>{@code true} adds the necessary faults to a failure; {@code false} omits its suspect steps</td></tr>
  * <tr><td>{@code orrery.handler}</td><td>the CPU time or blocked time after which a handler that does not return is reported, by default {@code
  *     10s}</td></tr>
  * <tr><td>{@code orrery.break}</td><td>the step before which {@code Breakpoint.reached} is called, for a debugger</td></tr>

@@ -6,7 +6,6 @@ import dev.orrery.scenarios.explain.SlowOperations.Waiting;
 import dev.orrery.scenarios.result.FailureProbability;
 import dev.orrery.scenarios.result.ResultJson;
 import dev.orrery.scenarios.result.RunResult;
-import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.trace.TraceStep;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +22,7 @@ public final class ExplanationJson {
      *
      * @param shrunk the shrinking that gave the explained run; null if the user named that run
      */
-    public static String of(Explanation explanation, @Nullable ShrinkResult shrunk) {
+    public static String of(Explanation explanation, @Nullable Shrinking shrunk) {
         RunResult result = explanation.result();
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("format", "orrery-explanation");
@@ -112,14 +111,9 @@ public final class ExplanationJson {
                 stall.round().stream().map(TraceStep::number).toList());
     }
 
-    private static Map<String, Object> json(ShrinkResult shrunk) {
+    private static Map<String, Object> json(Shrinking shrunk) {
         return JsonText.object(
-                "seed",
-                shrunk.originalSeed().toString(),
-                "events",
-                shrunk.before().events(),
-                "atFixedPoint",
-                shrunk.atFixedPoint());
+                "seed", shrunk.seed().toString(), "events", shrunk.events(), "atFixedPoint", shrunk.isMinimal());
     }
 
     private static List<Object> waited(SlowOperations slow) {

@@ -36,7 +36,7 @@ public record Stall(TraceStep progress, List<TraceStep> round, int repeats, List
     /**
      * Finds the stall of the servers that a violation names, or else of all servers.
      *
-     * @return empty if these servers never changed their state
+     * @return empty if these servers never changed their state, or were only late
      */
     static Optional<Stall> of(Trace trace, List<TraceStep> steps, CheckVerdict verdict, List<String> clients) {
         Set<String> servers = steps.stream()
@@ -66,7 +66,8 @@ public record Stall(TraceStep progress, List<TraceStep> round, int repeats, List
             // Without requests, even a working system is idle.
             until = Math.min(until, lastRequest);
         }
-        return of(steps, servers, named.isEmpty() ? servers : named, from + (until - from) / 2, until);
+        return of(steps, servers, named.isEmpty() ? servers : named, from + (until - from) / 2, until)
+                .filter(stall -> stall.progress().at() <= violated);
     }
 
     /** Finds the stall of some servers, whose second half is between two virtual times in nanoseconds. */

@@ -22,10 +22,10 @@ public record TimelineText(Timeline timeline, int width) {
         List<Section> sections = new ArrayList<>();
         SuspectLines compared = timeline.lines();
         if (compared != null && !compared.problem().isEmpty()) {
-            sections.add(new Section("Suspect steps", List.of("none: " + compared.problem())));
+            sections.add(new Section(KeyStepsFile.HEADING, List.of("none: " + compared.problem())));
         } else if (compared != null) {
             sections.add(new Section(
-                    "Suspect steps (the likeliest first)",
+                    KeyStepsFile.HEADING + " (the likeliest first)",
                     timeline.suspects().stream()
                             .flatMap(suspect -> describe(suspect, compared))
                             .toList()));
@@ -67,8 +67,7 @@ public record TimelineText(Timeline timeline, int width) {
         SuspectLines.Line line = suspect.line();
         List<String> reason = line == null
                 ? List.of("why: " + suspect.part().text)
-                : List.of("why: its path through " + line.method() + " (" + line.file() + ":" + line.number()
-                        + ") occurs in "
+                : List.of("why: " + line.method() + " (" + line.file() + ":" + line.number() + ") runs this way in "
                         + line.failing() + " of " + compared.failing() + " failing and "
                         + line.passing() + " of " + compared.passing() + " passing runs");
         return Stream.concat(
@@ -82,7 +81,7 @@ public record TimelineText(Timeline timeline, int width) {
         describe(List.of(progress)).forEach(lines::add);
         lines.add(
                 stall.round().isEmpty()
-                        ? "Since then, no exchange has repeated: nothing retries."
+                        ? "Since then, no exchange has repeated."
                         : "Since then, this exchange has repeated " + stall.repeats() + " times:");
         stall.round().forEach(step -> describe(List.of(step)).forEach(lines::add));
         return lines;

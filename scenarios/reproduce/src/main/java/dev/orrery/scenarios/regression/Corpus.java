@@ -94,13 +94,18 @@ public final class Corpus {
     /**
      * Continues to shrink a case whose shrinking stopped early, and replaces its file.
      *
-     * @return false if the case is minimal already, or no longer fails in the same way
+     * @return false if the case is minimal already, no longer fails in the same way, or was copied or edited, so that it is the user's file
      * @throws java.util.concurrent.CancellationException if the progress cancels the first run
      */
     public static boolean finish(Path file, int maxRuns, Progress progress) throws IOException, FolderException {
         SavedCase saved = savedIn(file).orElse(null);
         Subject subject = saved == null ? null : saved.subject();
         if (saved == null || subject == null || SavedCase.isMinimal(subject.text())) {
+            return false;
+        }
+        try {
+            OutputFile.check(file, OutputKind.CORPUS);
+        } catch (FolderException ofTheUser) {
             return false;
         }
         Optional<ShrinkResult> shrunk = Shrinker.shrink(subject, saved.seed(), maxRuns, progress)

@@ -71,6 +71,16 @@ final class CorpusTest {
     }
 
     @Test
+    void editedCaseIsNotFinished() throws Exception {
+        Path file = new Corpus(folder)
+                .save(Brittle.subject("overtaking"), new Seed(7), 2, Progress.NONE)
+                .orElseThrow();
+        Files.writeString(file, Files.readString(file) + "# My notes.\n");
+
+        assertFalse(Corpus.finish(file, MAX_RUNS, Progress.NONE));
+    }
+
+    @Test
     void differentFailuresOfOneCheckAndSeedAreSavedAsSeparateCases() throws Exception {
         Corpus corpus = new Corpus(folder);
         ShrinkResult one = Shrinker.shrink(Brittle.subject("always"), new Seed(7), 1, Progress.NONE)

@@ -11,6 +11,9 @@ public final class KeyStepsFile {
     /** The name in a run directory. */
     public static final String NAME = "key-steps.txt";
 
+    /** The start of the first line, once Orrery has looked for suspect steps. */
+    public static final String HEADING = "Suspect steps";
+
     /** The start of a line with a suspect step. */
     public static final String SUSPECT = "* ";
 

@@ -8,6 +8,7 @@ import dev.orrery.scenarios.MetricKind;
 import dev.orrery.scenarios.explain.Ablation;
 import dev.orrery.scenarios.explain.Explanation;
 import dev.orrery.scenarios.explain.Refusals;
+import dev.orrery.scenarios.explain.Shrinking;
 import dev.orrery.scenarios.explain.SlowOperations;
 import dev.orrery.scenarios.explain.SlowOperations.Request;
 import dev.orrery.scenarios.explain.SlowOperations.Waiting;
@@ -22,7 +23,6 @@ import dev.orrery.scenarios.result.RequestFigures;
 import dev.orrery.scenarios.result.RunResult;
 import dev.orrery.scenarios.result.Verdict;
 import dev.orrery.scenarios.result.ZoneOutages;
-import dev.orrery.scenarios.shrink.ShrinkResult;
 import dev.orrery.sim.exhibit.LoadBalance;
 import dev.orrery.sim.history.Keyword;
 import dev.orrery.sim.history.Operation;
@@ -67,13 +67,13 @@ public final class ExplanationSummary {
      * @param shrunk the shrinking that gave the explained run; null if the user named that run
      * @param next the files and commands to list at the end, each after its label
      */
-    public List<String> lines(@Nullable ShrinkResult shrunk, List<List<String>> next) {
+    public List<String> lines(@Nullable Shrinking shrunk, List<List<String>> next) {
         addFailure();
         if (shrunk != null) {
             lines.add(INDENT + "shrunk first, from "
-                    + Format.count(shrunk.before().events(), "event") + " to "
-                    + Format.count(shrunk.after().events())
-                    + (shrunk.atFixedPoint() ? "" : " (not minimal: the budget ran out)")
+                    + Format.count(shrunk.events(), "event") + " to "
+                    + Format.count(result.extent().events())
+                    + (shrunk.isMinimal() ? "" : " (not minimal: shrinking stopped early)")
                     + ". The steps and faults are those in the shrunk case");
         }
         Timeline timeline = explanation.timeline();
