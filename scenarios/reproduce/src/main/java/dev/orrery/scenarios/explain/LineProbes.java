@@ -47,6 +47,7 @@ final class LineProbes extends ClassLoader {
         }
 
         /** Reports whether two references are the same. */
+        @SuppressWarnings("ReferenceEquality") // The probed instruction compares references.
         public static void compared(@Nullable Object left, @Nullable Object right, int probe) {
             compared(left == right ? 0 : 1, 0, probe);
         }
