@@ -79,7 +79,14 @@ final class ExplainRunTest {
     void runIsExplainedFromItsFolder() throws IOException {
         orrery("run", scenario("all-of-it"), "--seed", "7", "--out", folder.toString(), "-q");
         Outcome explained = orrery(
-                "explain", folder.resolve("brittle-all-of-it/0x7").toString(), "--points", "3", "--tries", "4", "-v");
+                "explain",
+                folder.resolve("brittle-all-of-it/0x7").toString(),
+                "--points",
+                "3",
+                "--tries",
+                "4",
+                "-v",
+                "--no-shrink");
         assertEquals(0, explained.exitCode(), explained.err());
         assertTrue(explained.out().contains("n1 is broken\n      Nothing is broken.\n"), explained.out());
         assertTrue(explained.out().contains("  f1  unnecessary  100ms pause: "), explained.out());
