@@ -118,9 +118,11 @@ final class PluginsTest {
         Files.writeString(directory.resolve("a.yaml"), STORE.formatted(1000));
         Program.Outcome outcome = orrery("-Dnaive.prints=true", command + " a.yaml");
         assertEquals(exitCode, outcome.exitCode(), outcome::err);
+        // A suspect step is listed again among the key steps.
+        String result = outcome.out().replaceFirst("(?s)Suspect steps.*?Necessary faults", "");
         assertEquals(
                 List.of(inResult, inErrors),
-                Stream.of(outcome.out(), outcome.err())
+                Stream.of(result, outcome.err())
                         .map(text -> text.split("request 1\\.", -1).length - 1)
                         .toList());
     }
