@@ -72,7 +72,9 @@ record KnownBug(String name, String text, Catalog catalog, Catalog switchable) {
                 .with(new QuorumStore())
                 .systems()
                 .get(scenario(withBug()).system().provider().name());
-        return with(HarmlessEdit.withoutPlantedBug(Objects.requireNonNull(correct)), Catalog.onClassPath());
+        boolean hasPlantedBugs =
+                correct.options().stream().anyMatch(option -> option.name().equals("mutant"));
+        return with(hasPlantedBugs ? HarmlessEdit.withoutPlantedBug(correct) : correct, Catalog.onClassPath());
     }
 
     SavedCase after(HarmlessEdit edit) throws InvalidCaseException {
