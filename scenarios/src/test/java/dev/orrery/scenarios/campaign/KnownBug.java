@@ -68,10 +68,10 @@ record KnownBug(String name, String text, Catalog catalog, Catalog switchable) {
 
     /** Returns the case on the correct algorithm. Its file stays the same, as it does when you fix your own code. */
     SavedCase fixed() throws InvalidCaseException {
-        SystemProvider correct = Catalog.onClassPath()
+        SystemProvider correct = Objects.requireNonNull(Catalog.onClassPath()
                 .with(new QuorumStore())
                 .systems()
-                .get(scenario(withBug()).system().provider().name());
+                .get(scenario(withBug()).system().provider().name()));
         boolean hasPlantedBugs =
                 correct.options().stream().anyMatch(option -> option.name().equals("mutant"));
         return with(hasPlantedBugs ? HarmlessEdit.withoutPlantedBug(correct) : correct, Catalog.onClassPath());

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.orrery.algorithms.hashing.Algorithm;
+import dev.orrery.algorithms.hashing.PlacementSettings;
 import dev.orrery.reports.keys.KeyFields;
 import dev.orrery.reports.log.LogOptions;
 import dev.orrery.reports.nodes.NodeFile;
@@ -70,11 +71,16 @@ final class PoolClaimsTest {
                 .read(new ByteArrayInputStream(
                         String.join("\n", pool.log()).concat("\n").getBytes(UTF_8)));
         List<ReplayWindow.Entry> entries = window.entries();
-        // The logged servers decide the hits, so the caches need no configuration.
+        PoolConfig config = new PoolConfig(
+                PoolConfig.serversOf(group),
+                group,
+                new PlacementSettings(Algorithm.NGINX, "", "", "", null),
+                UnaryOperator.identity(),
+                true);
         WarmCaches caches = replay == null
                 ? null
                 : new WarmCaches(
-                        new Routes(replay, traffic.keys(), input.placement().members()), input, null, entries);
+                        new Routes(replay, traffic.keys(), input.placement().members()), input, config, entries);
         PoolModel model = new PoolModel(
                 entries, PoolConfig.serversOf(group), input, new SimulationInput(window, null, null), caches);
         return Assumption.brokenInLog(model, entries, window);

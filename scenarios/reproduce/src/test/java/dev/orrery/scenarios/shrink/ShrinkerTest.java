@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -245,7 +246,8 @@ final class ShrinkerTest {
                 heal: {at: 2s, converge-within: 500ms}
                 checks: [replicas-catch-up]
                 """;
-        Subject stuck = Subject.of(ScenarioReader.read("stuck.yaml", text).scenario(), text);
+        Subject stuck = Subject.of(
+                Objects.requireNonNull(ScenarioReader.read("stuck.yaml", text).scenario()), text);
 
         ShrinkResult shrunk =
                 Shrinker.shrink(stuck, new Seed(1), 100, Progress.NONE).orElseThrow();
